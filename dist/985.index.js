@@ -1919,7 +1919,7 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 
 
 const MAX_LINES = 5;
-const NO_MEMBERSHIP = /this server is not a member of the etcd cluster/;
+const NO_MEMBERSHIP = /this server is (?:a )?not a member of the etcd cluster/;
 const KINDS = [
     /fleet-role: |Shutdown request received: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
     /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
@@ -1927,7 +1927,7 @@ const KINDS = [
     /(?:level=error|^ERRO)(?!.*runtime core not ready)/,
     /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
     /^E\d{4} |"level":"error"/,
-    /^(?:level=info msg="|INFO\S* )Waiting [^:"]*: /,
+    /^(?:level=info msg="|INFO\S* )(?:Waiting|Polling|Retrying) [^:"]*: /,
     /^(?:level=warn|WARN)/,
     /^\{"level":"warn".*"error":/,
 ];
@@ -16761,6 +16761,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'settings-outdated',
     'version-skew',
     'bad-release',
+    'trial-rejected',
     'preflight',
 ]));
 const STATUS_CODES = (/* unused pure expression or super */ null && ([
@@ -16979,9 +16980,13 @@ function failed(reason) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   B3: () => (/* binding */ stopsIdleService),
 /* harmony export */   CS: () => (/* binding */ NO_TURN),
+/* harmony export */   Vl: () => (/* binding */ leavesNodeOut),
 /* harmony export */   rm: () => (/* binding */ DRAIN_CHECKS)
 /* harmony export */ });
 const DRAIN_CHECKS = ['disruption-budgets', 'bare-pods', 'jobs', 'local-volumes', 'cluster-dns'];
+function leavesNodeOut({ nodeOutcome }) {
+    return nodeOutcome === 'taken-out' || nodeOutcome === 'removed';
+}
 const NO_TURN = {
     finished: [],
     unrepaired: [],
@@ -17677,6 +17682,8 @@ function hasJoined(host) {
 var end_state = __webpack_require__(70205);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/repair.js
 var repair = __webpack_require__(5118);
 // EXTERNAL MODULE: ./lib/core/plan/restart/node-restart.js
@@ -17766,6 +17773,7 @@ var agent_repairs = __webpack_require__(82330);
 
 
 
+
 function planCompletion(facts, host) {
     const { current, desiredRole } = host;
     if (current === null || desiredRole === 'nobody')
@@ -17779,6 +17787,8 @@ function planCompletion(facts, host) {
     const repairReason = (0,agent_repairs/* findAgentRepairReason */.k)(facts, host);
     if (repairReason !== null)
         return planRepair(facts, host, repairReason);
+    if (host.isInService && (0,progress/* isHeldBack */.PT)(facts, host) && (0,run_kind/* runOf */.ng)(facts.state).kind !== 'uncordon')
+        return host_plan/* NO_STEPS */.OH;
     const verification = planVerification(facts, host, desiredRole);
     if (verification !== null)
         return verification;
@@ -17881,8 +17891,7 @@ function planWaitBeforeRemoval({ state: { intent } }, host) {
     const wait = {
         action: 'await-workloads',
         ifUnready: mustFinish ? 'warns' : 'fails',
-        takenOut: 'this',
-        isRemoval: true,
+        nodeOutcome: 'removed',
     };
     const acceptsStranded = (0,overridable_checks/* ignoresCheck */.Y)(intent, 'pod-placement') || (0,overridable_checks/* ignoresCheck */.Y)(intent, 'local-volumes');
     return (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);
@@ -20807,7 +20816,8 @@ function planTakeOut(facts, host, isBrokenAgent) {
         return next;
     if (!host.did('drain'))
         return next;
-    return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
+    const wait = { action: 'await-workloads', ifUnready: 'warns', nodeOutcome: 'taken-out' };
+    return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, wait);
 }
 
 // EXTERNAL MODULE: ./lib/core/plan/recovery/steps.js + 1 modules
@@ -20825,6 +20835,7 @@ var build_restart = __webpack_require__(46105);
 // EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/match-record.js
 var match_record = __webpack_require__(17146);
 ;// CONCATENATED MODULE: ./lib/core/plan/restart/maintenance/beginning.js
+
 
 
 
@@ -20856,7 +20867,8 @@ function planBeginning(facts, contacted, request, failed) {
     const refused = checkQueue(facts, request, available);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
-    const uncordon = cordoned ? [(0,host_plan/* step */.PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    const why = 'The node runs pods until its next turn.';
+    const uncordon = cordoned ? (0,node_restart/* liftCordon */.bB)(facts, cordoned).map((action) => (0,host_plan/* step */.PM)(cordoned, action, why)) : [];
     return (0,host_plan/* runSteps */.rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
 }
 function writeRecord(facts, request, first, record) {
@@ -21049,13 +21061,13 @@ function planEnd(facts, request, record, unfinished) {
     const unhealthy = (0,node_restart_checks/* checkHealth */.Ns)(facts);
     if (unhealthy.length > 0)
         return (0,host_plan/* stop */.ds)(unhealthy);
-    const cordons = (0,node_restart_checks/* checkNoCordonLeft */.EH)(facts.hosts);
+    const cordons = (0,node_restart_checks/* checkNoCordonLeft */.EH)(facts);
     if (cordons.length > 0)
         return (0,host_plan/* stop */.ds)(cordons);
     const deferred = unfinished.filter((host) => !(0,select_hosts/* catchesUpLater */.Zu)(facts, request, host));
     if (deferred.length > 0)
         return (0,host_plan/* stop */.ds)([(0,maintenance_unfinished/* describeDeferred */.lL)(record, deferred)]);
-    const drained = unfinished.find((host) => host.isCordonedByUs);
+    const drained = unfinished.find((host) => host.isCordonedByUs && !(0,progress/* isHeldBack */.PT)(facts, host));
     if (drained)
         return (0,host_plan/* batch */.vA)(drained.name, 'The node gets its turn in a later run.', { action: 'uncordon' });
     return (0,host_plan/* batch */.vA)(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
@@ -21076,10 +21088,10 @@ function planAbandonment(facts, record) {
     const actions = [];
     if (host?.isCordonedByUs) {
         if (host.isInService && (0,maintenance_progress/* openDeadline */.LH)(facts) === null)
-            actions.push({ action: 'uncordon' });
+            actions.push(...(0,node_restart/* liftCordon */.bB)(facts, host));
     }
-    else if (host?.node?.hasBaseline) {
-        actions.push({ action: 'await-workloads', ifUnready: 'skips' });
+    else if (host?.node?.hasBaseline && !(0,progress/* isHeldBack */.PT)(facts, host)) {
+        actions.push({ action: 'await-workloads', ifUnready: 'skips', nodeOutcome: 'returns' });
     }
     actions.push({ action: 'end-maintenance', halts: record.target });
     return (0,host_plan/* batch */.vA)(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
@@ -22613,6 +22625,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/core/messages/errors.js
 var errors = __webpack_require__(32789);
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var operations_step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/state/facts.js + 4 modules
 var state_facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/state/observed/cluster.js
@@ -22784,6 +22798,7 @@ function newContainerSettings({ host, current }, role, joinUrl = current?.joinUr
 
 
 
+
 function predict(step, state) {
     return predictTogether([step], state);
 }
@@ -22862,7 +22877,7 @@ function predictEffect(facts, host, step) {
         case 'record-node':
             return onNode({ beforeRestart: step.before });
         case 'await-workloads':
-            if (host.node === null || step.takenOut === 'this')
+            if (host.node === null || (0,operations_step/* leavesNodeOut */.Vl)(step))
                 return {};
             return onNode({ hasBaseline: false, beforeRestart: undefined });
         case 'sync-taints': {
@@ -24694,20 +24709,33 @@ function findBadRelease(facts, damage) {
         advice: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken) ? wayBack : `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`,
     };
 }
+function findFailedTrial(facts) {
+    const host = facts.hosts.find(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasFailedTrial */ .mt);
+    if (host === undefined)
+        return null;
+    const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
+    const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+    const retry = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHeldBack */ .PT)(facts, host) ? upgrade : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    let advice = `Once you have fixed that, run ${retry}. To give this release up, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, host)}`;
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOtherVersion */ .Lb)(host))
+        advice = `To replace it, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text}`;
+    const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.isCordonedByUs ? ', and stays cordoned' : ''}.`;
+    return { release: host.nodeVersion, hosts: [host.name], cause, advice };
+}
 function badReleaseNotes(facts, damage) {
-    const found = findBadRelease(facts, damage);
+    const found = findFailedTrial(facts) ?? findBadRelease(facts, damage);
     if (found === null)
         return [];
     return [{ code: 'bad-release', message: `${found.cause} ${found.advice}`, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE }];
 }
 function spreadsRelease(facts, changing) {
-    const active = facts.host((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host ?? '');
+    const active = facts.host((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .ownMaintenance */ .wI)(facts)?.active?.host ?? '');
     if (active && !(active.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE)(active)))
         return false;
     return _core_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[facts.state.intent.mode].upgrades && changing.some(_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOlderVersion */ .BE);
 }
 function checkRelease(facts, changing, damage) {
-    const found = findBadRelease(facts, damage);
+    const found = (spreadsRelease(facts, changing) ? findFailedTrial(facts) : null) ?? findBadRelease(facts, damage);
     if (found === null || !changing.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) === found.release))
         return [];
     const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, found.advice);
@@ -24988,7 +25016,7 @@ function describeWayBack(facts, record, upgrade, broken) {
     if (!failed || !previous || record?.usesCommand)
         return `see ${(0,_core_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(GO_BACK)}.`;
     let affected = [failed, ...unfinished];
-    if (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined) {
+    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasFailedTrial */ .mt)(failed) && (broken !== undefined || (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findNodeAwaitingWorkloads */ .SL)(facts) !== undefined)) {
         const upgraded = facts.hosts.filter((host) => record?.finished.includes(host.name) ?? (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, failed.nodeVersion));
         const keepsServers = findServerNeedingRestore(facts, () => previous) !== undefined;
         affected = [...affected, ...upgraded.filter((host) => !(host.hasServer && keepsServers))];
@@ -25013,8 +25041,8 @@ function findFaultOfHost(facts) {
     return describeFaultOfHost(failed, (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .listReleases */ .tH)(record.target).at(-1) ?? '', findPreviousVersion(facts, record, failed));
 }
 function findPreviousVersion(facts, { active, target }, failed) {
-    const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
-    const version = own ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release;
+    const before = active?.host === failed.name ? active : failed.node?.beforeRestart;
+    const version = (failed.hasServer ? undefined : before?.version) ?? (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release;
     return (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_7__/* .listReleases */ .tH)(target).some((each) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function describeTakingAllBack(facts, upgrade, failed, previous) {
@@ -25848,7 +25876,7 @@ function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
     const unhealthy = outOfService.includes(host) ? checkHealth(facts, others) : checkHostsOutOfService(facts);
-    const cordons = host.isInService && !host.isCordonedByUs ? checkNoCordonLeft(others) : [];
+    const cordons = host.isInService && !host.isCordonedByUs ? checkNoCordonLeft(facts, others) : [];
     const refusals = [...checkRestartable(facts, host), ...unhealthy, ...cordons];
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
@@ -25905,8 +25933,8 @@ function checkOtherServersUncordoned(facts, host) {
     const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, or lift a leftover cordon with ${(0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_12__/* .quoteWords */ .AD)('kubectl', 'uncordon', other.host.nodeName ?? other.name)}. Then run this again. If you keep it cordoned on purpose, add ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
-function checkNoCordonLeft(hosts) {
-    const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
+function checkNoCordonLeft(facts, hosts = facts.hosts) {
+    const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .isHeldBack */ .PT)(facts, host));
     return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_18__/* .namesOf */ .eZ)(cordoned))];
 }
 function refuseUntilApplied(hosts) {
@@ -25949,6 +25977,7 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   D5: () => (/* binding */ beginRestart),
 /* harmony export */   EX: () => (/* binding */ awaitsWorkloads),
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
+/* harmony export */   bB: () => (/* binding */ liftCordon),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
 /* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
@@ -25999,9 +26028,12 @@ function buildDrain({ members }, { host, action }) {
     if (action.action === 'run-command')
         return { ...host.drainAction, pods: 'restart' };
     const drain = host.drainForRestart;
-    if (drain.pods === 'keep-running')
+    const version = action.version ?? host.nodeVersion;
+    const changesHashes = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.nodeVersion, 'v1.31.0-rc0') !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(version, 'v1.31.0-rc0');
+    if (drain.pods === 'keep-running' && !changesHashes)
         return members.nodes?.size === 1 ? { ...drain, onlyCordons: true } : drain;
-    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(action.version ?? '', host.nodeVersion) ? { ...drain, isDowngrade: true } : drain;
+    const restarting = { ...drain, pods: 'restart' };
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(version, host.nodeVersion) ? { ...restarting, isDowngrade: true } : restarting;
 }
 function recordNode(host) {
     return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
@@ -26039,33 +26071,37 @@ function awaitsWorkloads(facts, host) {
 function finishRestart(facts, host) {
     if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
-    if (isLeftToUpgrade(facts, host) && host.isCordonedByUs)
-        return [{ action: 'uncordon', precedesWait: true }];
-    const wait = buildWorkloadWait(facts, host);
-    return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
+    const triesPod = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .needsTrial */ .YC)(facts, host);
+    if (!host.isCordonedByUs)
+        return [{ ...buildWorkloadWait(facts, host), triesPod }];
+    const uncordon = { action: 'uncordon', precedesWait: true, triesPod };
+    return isLeftToUpgrade(facts, host) ? [uncordon] : [uncordon, buildWorkloadWait(facts, host)];
+}
+function liftCordon(facts, host) {
+    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .isHeldBack */ .PT)(facts, host) ? [] : [{ action: 'uncordon', triesPod: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .needsTrial */ .YC)(facts, host) }];
 }
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
-    let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
-    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
+    const ifUnready = decideIfUnready(facts, host);
+    const nodeOutcome = host.node?.unschedulable && !host.isCordonedByUs ? 'stays-cordoned' : 'returns';
+    let wait = { action: 'await-workloads', ifUnready, nodeOutcome };
+    if (ifUnready === 'warns' || (0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
         wait = { ...wait, acceptsStranded: true };
-    if (host.node?.unschedulable && !host.isCordonedByUs)
-        wait = { ...wait, staysCordoned: true };
     const gainedTaints = (0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listGainedTaints */ .w8)((0,_core_state_restart_gained_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .listTaintsBefore */ .Jf)(facts, host), (0,_core_state_observed_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .listTaints */ .eI)(host.node));
     if (gainedTaints.length > 0)
         wait = { ...wait, gainedTaints };
-    if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_1__/* .listTakenOutHosts */ .n)(facts).length > 0)
-        wait = { ...wait, takenOut: 'other' };
-    return wait;
+    const isOtherTakenOut = (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_1__/* .listTakenOutHosts */ .n)(facts).length > 0;
+    return isOtherTakenOut ? { ...wait, isOtherTakenOut } : wait;
 }
 function decideIfUnready(facts, host) {
     const { state } = facts;
-    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
-        return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
-    }
+    const isFirstWait = host.wasStarted || host.isCordonedByUs;
+    if (isFirstWait && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .hasNewRelease */ .Yn)(facts, host))
+        return 'fails';
+    if ((0,_core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoresCheck */ .Y)(state.intent, 'workloads'))
+        return isFirstWait ? 'warns' : 'skips';
     const isRollout = (0,_core_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_5__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    const hasNewRelease = host.did('restart-service') && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
-    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
+    return (0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isNodeOperation */ .os)(state.intent) || isRollout ? 'fails' : 'warns';
 }
 
 
@@ -29166,7 +29202,7 @@ function listDisruptedNodes(facts, plan, changing, servers) {
             restartsServerContainer: restarts && host.desiredRole === 'server' && !host.runsUnderSystemd,
             upgradesServer: host.desiredRole === 'server' && ownSteps.some(startsNewRelease),
             earlierChanges: nodeChangeIndexes.filter((index) => index < disruptionIndex).length,
-            staysCordoned: plan.has(host, (step) => 'staysCordoned' in step),
+            staysCordoned: plan.has(host, (step) => 'nodeOutcome' in step && step.nodeOutcome === 'stays-cordoned'),
             isRemoved: plan.has(host, 'delete-node'),
             deadNodes: listNodesStillDown(notReady, steps, disruptionIndex),
         };
@@ -29847,7 +29883,7 @@ function describeShutdownRisks({ hosts: [host], tolerance }, { impact }) {
     return risks;
 }
 function describeRemainingCordon({ hosts: [host], node }, { steps }) {
-    if (!steps.some((step) => 'staysCordoned' in step))
+    if (!steps.some((step) => 'nodeOutcome' in step && step.nodeOutcome === 'stays-cordoned'))
         return [];
     const command = (0,_core_text_quoting_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWords */ .AD)('kubectl', 'uncordon', node);
     return [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${command}.`];
@@ -37122,10 +37158,8 @@ function explainWhyNotFree(pod, around) {
         return null;
     if ((0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isJobPod */ .NH)(pod))
         return REASONS.job;
-    if (pod.claims.length > 0)
+    if (pod.hasVolume)
         return 'has a volume';
-    if (pod.usesDevice)
-        return 'uses a device';
     if (!(0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isReplica */ .Pk)(pod))
         return 'belongs to an operator';
     if ((0,_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .isBlockedByBudget */ .Pc)(pod, around.budgets))
@@ -37161,8 +37195,7 @@ function isJobAtWork(pod, view) {
     return pod.hasRunningContainer || (!isBackingOff(pod) && (pod.phase === 'Running' || isStarting));
 }
 function isRunningHelm(pod) {
-    const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
-    return isHelm && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
+    return (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isHelmPod */ .wR)(pod) && (0,_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .isActivePod */ .OV)(pod) && !isBackingOff(pod);
 }
 function decideIfBlocked(pod, rules, { budgets }) {
     if (rules.pods === 'keep-running')
@@ -37219,7 +37252,7 @@ const SYSTEM_PATHS = [
     /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
     /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
     /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
-    /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$/,
+    /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$|\.csi\.ceph\.com(?:-ctrlplugin|\/log\/controller-plugin)$/,
 ];
 function mayHoldData(path) {
     return path !== '' && !SYSTEM_PATHS.some((each) => each.test(path));
@@ -37532,6 +37565,7 @@ function describeUnschedulable(workloads) {
 /* harmony export */   ex: () => (/* binding */ isEvictable),
 /* harmony export */   fy: () => (/* binding */ isTerminating),
 /* harmony export */   gG: () => (/* binding */ SAFE_TO_EVICT),
+/* harmony export */   wR: () => (/* binding */ isHelmPod),
 /* harmony export */   zA: () => (/* binding */ createRunnerTest)
 /* harmony export */ });
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35498);
@@ -37553,7 +37587,9 @@ function isTerminating(pod) {
 function isActivePod(pod) {
     return !isFinished(pod) && !isTerminating(pod);
 }
-function describeUnready({ name, node, phase, waitingReason }) {
+function describeUnready({ name, node, phase, waitingReason, ready, lastCrash }) {
+    if (ready && lastCrash !== null)
+        return `${name} on ${node} has just crashed, which was restart ${lastCrash.count}`;
     if (node === '')
         return `${name} is not scheduled`;
     if (waitingReason !== '')
@@ -37565,6 +37601,9 @@ function isEvictable({ controller }) {
 }
 function isJobPod({ controller }) {
     return ['Job', 'Workflow', 'TaskRun', 'Runner'].includes(controller?.kind ?? '');
+}
+function isHelmPod({ controller }) {
+    return controller?.kind === 'Job' && /^helm-(install|delete)-/.test(controller.name);
 }
 function isWorkflowPod(pod) {
     return WORKFLOW_LABEL in pod.labels;
@@ -38301,10 +38340,13 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   Lb: () => (/* binding */ runsOtherVersion),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
+/* harmony export */   PT: () => (/* binding */ isHeldBack),
 /* harmony export */   Pj: () => (/* binding */ isDown),
 /* harmony export */   SL: () => (/* binding */ findNodeAwaitingWorkloads),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
 /* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
+/* harmony export */   YC: () => (/* binding */ needsTrial),
+/* harmony export */   Yn: () => (/* binding */ hasNewRelease),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
 /* harmony export */   eW: () => (/* binding */ formatHalted),
 /* harmony export */   gT: () => (/* binding */ exitsOnOtherRelease),
@@ -38312,6 +38354,7 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
 /* harmony export */   mq: () => (/* binding */ continuesOnApply),
+/* harmony export */   mt: () => (/* binding */ hasFailedTrial),
 /* harmony export */   vh: () => (/* binding */ listSuspectHosts),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zg: () => (/* binding */ findOnlyServer),
@@ -38449,6 +38492,24 @@ function listSuspectHosts(facts) {
 function runsOtherVersion(host) {
     return runsOlderVersion(host) || runsNewerVersion(host);
 }
+function hasNewRelease(facts, host) {
+    return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
+}
+function needsTrial(facts, host) {
+    const isNew = hasNewRelease(facts, host);
+    if (host.isCordonedByUs)
+        return isNew || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(host.nodeVersion, facts.members.record?.haltedUpgrade);
+    return isNew && (host.wasStarted || !(0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(facts.state.intent, 'workloads'));
+}
+function hasFailedTrial(host) {
+    return host.isInService && !host.isTakenOut && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
+}
+function isHeldBack(facts, host) {
+    if (host.wasStarted || !runsVersion(host, host.node?.beforeRestart?.target ?? ''))
+        return false;
+    const { active, target } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts) ?? {};
+    return runsOtherVersion(host) || (active?.host === host.name && (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(host.nodeVersion, target));
+}
 function describeTurn(facts, host) {
     const { intent } = facts.state;
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .ownMaintenance */ .wI)(facts);
@@ -38462,12 +38523,11 @@ function describeTurn(facts, host) {
         ...new Set(hosts.map((each) => each.nodeVersion)),
     ];
     const isGivenUp = (each) => runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-    const isUpgraded = host && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
     const target = host ? targetVersionOf(host) : (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .listReleases */ .tH)(record?.target).at(-1);
     return {
         finished: nodesOf(facts.hosts.filter(({ name }) => finished.has(name))),
         unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
-        upgradedRole: isUpgraded ? host.host.role : null,
+        upgradedRole: host && hasNewRelease(facts, host) ? host.host.role : null,
         release: (upgrades && target) || '',
         isDowngrade: host !== undefined && runsNewerVersion(host),
         releases: releasesOf(working),
@@ -38999,7 +39059,7 @@ function formatDuration(seconds) {
 
 /***/ }),
 
-/***/ 77921:
+/***/ 95303:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -45625,11 +45685,30 @@ var ssh_connection = __webpack_require__(68282);
 var private_key = __webpack_require__(84264);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var pods_workloads = __webpack_require__(71623);
+;// CONCATENATED MODULE: ./lib/core/state/pods/health.js
+
+const CRASH_LOOP_SECONDS = 600;
+function judgePod(pod, now, lastDrainAt = 0) {
+    if (pod.waitingReason === 'CrashLoopBackOff' || ((0,pods_workloads/* isHelmPod */.wR)(pod) && pod.lastCrash !== null))
+        return 'loops';
+    if (pod.lastCrash !== null && secondsToRecover(pod, now) > 0) {
+        const { startedAt, endedAt, count } = pod.lastCrash;
+        if (count >= 3 && startedAt > lastDrainAt && endedAt - startedAt < 3_600_000)
+            return 'loops';
+        if (endedAt - startedAt < CRASH_LOOP_SECONDS * 1000)
+            return 'may-loop';
+    }
+    return pod.ready ? 'works' : 'unready';
+}
+function secondsToRecover({ lastCrash: crash }, now) {
+    return crash === null ? 0 : (crash.restartedAt + crash.endedAt - crash.startedAt - now) / 1000 + 30;
+}
+
 ;// CONCATENATED MODULE: ./lib/core/state/pods/baseline.js
 
 
-const NO_BASELINE = { ready: {}, revisions: [] };
-const CRASH_LOOP_SECONDS = 600;
+
+const NO_BASELINE = { ready: {}, revisions: [], crashed: [], savedAt: 0 };
 const OTHER_NODES = 'other nodes';
 const KEY = new RegExp(`^(([A-Za-z][-.\\w]*) ([^/]+)/(\\S+))(?: on (${OTHER_NODES}|\\S+))?$`);
 function nameWorkload(namespace, { apiVersion = '', kind, name }) {
@@ -45663,27 +45742,35 @@ function isRedeployed(pods, revisions) {
     const isNew = (pod) => pod.namespace !== pods_workloads/* SYSTEM_NAMESPACE */.eG && !revisions.has(revisionOf(pod)) && revisions.has(pod.restartedAt);
     return revisions.size > 0 && pods.some(isNew);
 }
-function extendBaseline(earlier, snapshot, { node, runners, now }) {
+function extendBaseline(earlier, snapshot, { node, runners }) {
     const endsByItself = (pod) => (0,pods_workloads/* isJobPod */.NH)(pod) || (0,pods_workloads/* hasRunnerOwner */.QP)(pod) || (0,pods_workloads/* isWorkflowPod */.$E)(pod) || runners.includes((0,pods_workloads/* keyOf */.TN)(pod));
-    const works = (pod) => pod.ready && now - pod.previousStartAt > CRASH_LOOP_SECONDS * 1000;
+    const hasCrashed = (pod) => ['may-loop', 'loops'].includes(judgePod(pod, now)) ||
+        now - (pod.lastCrash?.startedAt ?? 0) <= CRASH_LOOP_SECONDS * 1000;
     const isOwn = (pod) => pod.node === node || (pod.namespace === pods_workloads/* SYSTEM_NAMESPACE */.eG && pod.controller?.kind !== 'Node');
-    const [groups, known] = [groupPods(snapshot, node), new Set(earlier.revisions)];
+    const [groups, known, { now }] = [groupPods(snapshot, node), new Set(earlier.revisions), snapshot];
+    const redeployed = new Set([...groups].flatMap(([workload, pods]) => (isRedeployed(pods, known) ? workload : [])));
+    const kept = Object.entries(earlier.ready).filter(([key]) => !redeployed.has(KEY.exec(key)?.[1] ?? ''));
+    const crashed = new Set(earlier.crashed).difference(redeployed);
     const [ready, own] = [{}, {}];
     for (const [workload, pods] of groups) {
-        const working = pods.filter((pod) => works(pod) && !endsByItself(pod));
         const keyOn = (pod, place) => ((0,pods_workloads/* isEvictable */.ex)(pod) ? workload : `${workload} on ${place}`);
+        let working = pods.filter((pod) => judgePod(pod, now) === 'works' && !hasCrashed(pod) && !endsByItself(pod));
+        const wasCounted = (pod, index) => (earlier.ready[keyOn(pod, pod.node)] ?? 0) > ((0,pods_workloads/* isEvictable */.ex)(pod) ? index : 0);
+        if (crashed.has(workload))
+            working = working.filter(wasCounted);
         for (const [key, all] of Map.groupBy(working, (pod) => keyOn(pod, pod.node)))
             ready[key] = all.length;
         for (const [key, all] of Map.groupBy(working, (pod) => (pod.node === node ? workload : keyOn(pod, OTHER_NODES))))
             if (all.some(isOwn))
                 own[key] = all.length;
+        if (pods.some((pod) => hasCrashed(pod) && (known.size === 0 || !endsByItself(pod))))
+            crashed.add(workload);
     }
-    const redeployed = new Set([...groups].flatMap(([workload, pods]) => (isRedeployed(pods, known) ? workload : [])));
-    const kept = Object.entries(earlier.ready).filter(([key]) => !redeployed.has(KEY.exec(key)?.[1] ?? ''));
     const revisions = [
         ...known.union(new Set(['', ...snapshot.pods.flatMap((pod) => [revisionOf(pod), pod.restartedAt])])),
     ];
-    return { baseline: { ready: maxCounts(Object.fromEntries(kept), ready), revisions }, own };
+    const counts = maxCounts(Object.fromEntries(kept), ready);
+    return { baseline: { ready: counts, revisions, crashed: [...crashed], savedAt: now }, own };
 }
 function maxCounts(...all) {
     const highest = {};
@@ -45691,11 +45778,14 @@ function maxCounts(...all) {
         highest[key] = Math.max(count, highest[key] ?? 0);
     return highest;
 }
-function listExpectations({ ready, revisions }, own, node, snapshot) {
-    const [groups, known] = [groupPods(snapshot, node), new Set(revisions)];
+function listExpectations({ ready, revisions, crashed, savedAt }, own, node, snapshot) {
+    const [groups, known, { now }] = [groupPods(snapshot, node), new Set(revisions), snapshot];
     const awake = new Set(snapshot.nodes.flatMap((each) => (isAsleep(each, node) ? [] : each.name)));
+    const helm = [...groups].flatMap(([job, pods]) => (crashed.includes(job) ? [] : pods.filter(pods_workloads/* isHelmPod */.wR)));
+    const failing = helm.filter((pod) => judgePod(pod, now) === 'loops');
     const summarize = (0,memoize/* memoizeByValue */.Z)((workload) => {
-        const pods = groups.get(workload) ?? [];
+        const standIns = /^(?:Deployment|\w+Set) /.test(workload) ? failing : [];
+        const pods = (groups.get(workload) ?? standIns).map((pod) => ({ ...pod, health: judgePod(pod, now, savedAt) }));
         return { pods, byNode: Map.groupBy(pods, (pod) => pod.node), isRedeployed: isRedeployed(pods, known) };
     });
     const pair = (counts, isOwn) => Object.entries(counts).flatMap(([stored, before]) => {
@@ -45725,6 +45815,8 @@ function migrateKey(key, { replicaSets }) {
     return set?.controller ? nameWorkload(set.namespace, set.controller) : key;
 }
 
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var operations_step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/state/pods/scheduling.js
 var scheduling = __webpack_require__(38846);
 ;// CONCATENATED MODULE: ./lib/core/state/pods/comparison.js
@@ -45732,7 +45824,9 @@ var scheduling = __webpack_require__(38846);
 
 
 
-const countReady = (pods) => pods.filter(({ ready }) => ready).length;
+
+
+const countReady = (pods) => pods.filter(({ health }) => health === 'works').length;
 const isRejected = (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) && pod.node === '' && pod.schedulingError !== '';
 function isInDoubt({ kind, namespace, before, pods, isOwn }) {
     return countReady(pods) < before || (isOwn && kind === 'Deployment' && namespace === pods_workloads/* SYSTEM_NAMESPACE */.eG);
@@ -45740,7 +45834,7 @@ function isInDoubt({ kind, namespace, before, pods, isOwn }) {
 function findShortfalls(doubts, comparison) {
     const mayDepend = createDependencyTest(doubts, comparison);
     const failures = doubts.flatMap(([expected, demand]) => {
-        const pods = expected.pods.filter((pod) => !pod.ready && !isExcused(pod, expected, comparison));
+        const pods = expected.pods.filter((pod) => pod.health !== 'works' && !isExcused(pod, expected, comparison));
         const detail = describeShortfall([expected, demand], pods, comparison);
         const mayDependOnAbsentNode = pods.length > 0 && pods.every(mayDepend);
         if (detail === null || (mayDependOnAbsentNode && !expected.isOwn))
@@ -45750,15 +45844,18 @@ function findShortfalls(doubts, comparison) {
     return [...Map.groupBy(failures, ({ workload }) => workload)].map(([workload, all]) => {
         const pods = [...new Set(all.flatMap((each) => each.pods))];
         const nodes = [...new Set(pods.map(({ node }) => node))];
-        const created = pods.filter(({ waitingReason }) => waitingReason !== 'ContainerCreating');
+        const failed = pods.filter(({ ready, waitingReason }) => !ready && waitingReason !== 'ContainerCreating');
+        const loops = pods.some(({ health }) => health === 'loops');
+        const recovery = Math.max(0, ...pods.map((pod) => (pod.ready ? secondsToRecover(pod, comparison.now) : Infinity)));
         const detail = all[0]?.isPartial && nodes.length > 1 ? `not ready on ${nodes.length} nodes` : all[0]?.detail;
         return {
             workload,
             text: `${workload} (${[detail, ...pods.slice(0, 1).map(pods_workloads/* describeUnready */.On)].join(': ')})`,
             counts: Object.fromEntries(all.map(({ key, before }) => [key, before])),
             nodes,
-            isCrashing: pods.some(({ waitingReason }) => waitingReason === 'CrashLoopBackOff'),
-            failedAt: Math.min(...created.map(({ readyChangedAt }) => readyChangedAt).filter(Number.isFinite)),
+            isCrashing: pods.some(({ health }) => health !== 'unready'),
+            recoversIn: recovery < 2 * CRASH_LOOP_SECONDS ? recovery : 0,
+            failedAt: loops ? 0 : Math.min(...failed.map(({ readyChangedAt }) => readyChangedAt).filter(Number.isFinite)),
             mayDependOnAbsentNode: all.every((each) => each.mayDependOnAbsentNode),
         };
     });
@@ -45769,7 +45866,8 @@ function describeShortfall([expected, demand], awaited, comparison) {
     const { before, pods, isOwn } = expected;
     const excused = pods.length - countReady(pods) - awaited.length;
     const wanted = countWantedPods(expected, demand.value, comparison);
-    const least = isOwn && comparison.isRemoval && !comparison.skipsPodsNotAdmitted && !expected.isPartial ? Math.min(wanted, 1) : 0;
+    const { nodeOutcome, acceptsStranded } = comparison;
+    const least = isOwn && nodeOutcome === 'removed' && !acceptsStranded && !expected.isPartial ? Math.min(wanted, 1) : 0;
     const needed = Math.max(least, Math.min(before, wanted - excused));
     if (isOwn && needed > 0 && demand.value?.isEditPending)
         return 'its rollout has not begun';
@@ -45784,46 +45882,48 @@ function countWantedPods({ kind, namespace, name, before, pods, isPartial, isOwn
     if (demand.daemons === null) {
         if (isPartial)
             return pods.length;
-        return demand.replicas ?? (isOwn && !comparison.staysCordoned ? Math.max(before, pods.length) : pods.length);
+        const returns = isOwn && (comparison.nodeOutcome ?? 'returns') === 'returns';
+        return demand.replicas ?? (returns ? Math.max(before, pods.length) : pods.length);
     }
     const existing = comparison.pods.filter((pod) => (0,pods_workloads/* isActivePod */.OV)(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name);
     return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 function isExcused(pod, { isOwn }, comparison) {
-    const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = comparison;
+    const { node, nodes, pods, acceptsStranded, isOtherTakenOut, unrepaired } = comparison;
     if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node))
         return true;
     if (!isOwn && pod.node !== '')
         return !nodes.some((each) => each.name === pod.node && !isAsleep(each, node));
     if (!isRejected(pod))
         return false;
-    if (skipsRejected || !isOwn)
+    if (!isOwn || (0,operations_step/* leavesNodeOut */.Vl)(comparison) || isOtherTakenOut)
         return true;
     const asleep = nodes.filter((each) => isAsleep(each, node));
     const fits = (among) => new scheduling/* Placement */.W(among.map(scheduling/* asReadyAndUncordoned */.uF), pods.filter(pods_workloads/* isActivePod */.OV), []).admits(pod);
     if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each))))
         return true;
     const own = nodes.find(({ name }) => name === node);
-    return skipsPodsNotAdmitted === true && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
+    return acceptsStranded === true && own !== undefined && (0,scheduling/* whyNotPlaceable */.ZG)(pod, (0,scheduling/* asReadyAndUncordoned */.uF)(own)) !== null;
 }
-function createDependencyTest(doubts, { node, nodes, isRemoval }) {
+function createDependencyTest(doubts, comparison) {
+    const { node, nodes, nodeOutcome } = comparison;
     const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
     const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
-    const waitsForCordon = !isRemoval && down.some(isRejected) && nodes.some(({ ready, unschedulable }) => ready && unschedulable);
+    const waitsForCordon = nodeOutcome !== 'removed' && down.some(isRejected) && nodes.some((each) => each.ready && each.unschedulable);
     const waitingForLaptop = down.filter((pod) => isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node));
     return (pod) => (0,pods_workloads/* isEvictable */.ex)(pod) &&
         pod.phase === 'Running' &&
         (waitsForCordon || waitingForLaptop.some(({ namespace }) => namespace === pod.namespace));
 }
-function findLastingShortfalls(baseline, stalled, snapshot, now) {
+function findLastingShortfalls(baseline, stalled, snapshot) {
     const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
-    const awaited = listExpectations({ ...NO_BASELINE, ready }, {}, stalled, snapshot);
+    const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, stalled, snapshot);
     const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
     const doubts = expected.filter(isInDoubt).map((each) => [each, (0,known/* known */.eO)(null)]);
-    const hasLasted = ({ workload, isCrashing, failedAt }) => {
+    const hasLasted = ({ workload, failedAt }) => {
         if (awaited.some((each) => each.workload === workload) && Number.isFinite(failedAt))
             return true;
-        return isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000;
+        return snapshot.now - failedAt > CRASH_LOOP_SECONDS * 1000;
     };
     return findShortfalls(doubts, { ...snapshot, node: '' }).filter(hasLasted);
 }
@@ -45836,6 +45936,7 @@ var node_changes = __webpack_require__(39316);
 
 
 class WorkloadWatch {
+    wasTrialRejected = false;
     #baseline = NO_BASELINE;
     #releases = null;
     #overdue = {};
@@ -45848,7 +45949,7 @@ class WorkloadWatch {
         return this.#overdue;
     }
     get stored() {
-        return { releases: this.#releases ?? [], ...this.#baseline };
+        return { ...this.#baseline, releases: this.#releases ?? [] };
     }
     mayResume({ release, isOverridden }) {
         return this.#releases === null && release !== '' && !isOverridden;
@@ -45860,7 +45961,7 @@ class WorkloadWatch {
         if (!stored.releases.includes(release) && releases.length === 1 && unrepaired.length === 0)
             return;
         this.#releases = stored.releases;
-        this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
+        this.#baseline = { ...stored, ready: maxCounts(stored.ready, this.#baseline.ready) };
     }
     extend(snapshot, target, turn) {
         const { baseline, own } = extendBaseline(this.#baseline, snapshot, target);
@@ -45873,7 +45974,8 @@ class WorkloadWatch {
     listDoubts(own, comparison, turn) {
         const isRepairing = turn.unrepaired.length > 0 ||
             this.#releases?.some((each) => each !== turn.release && turn.outgoingReleases.includes(each));
-        return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(isInDoubt);
+        const baseline = isRepairing ? { ...this.#baseline, ready: {} } : this.#baseline;
+        return listExpectations(baseline, own, comparison.node, comparison).filter(isInDoubt);
     }
     postpone(shortfalls) {
         const counts = maxCounts(...shortfalls.map((each) => each.counts));
@@ -45973,10 +46075,11 @@ function parseBeforeRestart(text) {
     if (text === null)
         return undefined;
     try {
-        const { version, target, address, reachesKubelet, taints } = JSON.parse(text);
+        const { version, target, failedTrial, address, reachesKubelet, taints } = JSON.parse(text);
         return {
             version: asSafeWord(version),
             target: asSafeWord(target),
+            failedTrial: asSafeWord(failedTrial),
             address: asSafeWord(address),
             reachesKubelet: reachesKubelet === true,
             taints: Array.isArray(taints) ? taints.map(String) : undefined,
@@ -46117,6 +46220,7 @@ async function observeLonghorn(kubectl) {
 
 const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.name' };
 const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
+const FILLED_FROM_API = ['configMap', 'secret', 'projected', 'downwardAPI'];
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const SPEC_FIELDS = {
     volumes: '.volumes',
@@ -46145,6 +46249,7 @@ function parsePlaceable(cells) {
         isCritical: cells.priorityClass.startsWith('system-'),
     };
 }
+const CONTAINERS = ".status['initContainerStatuses','containerStatuses'][*]";
 const POD_FIELDS = {
     ...placeableFields('.spec'),
     uid: '.metadata.uid',
@@ -46161,15 +46266,26 @@ const POD_FIELDS = {
     phase: '.status.phase',
     ready: READY_FIELD,
     readyChanged: '.status.conditions[?(@.type=="Ready")].lastTransitionTime',
-    running: '.status.containerStatuses[*].state.running',
-    previous: '.status.containerStatuses[*].lastState.terminated.startedAt',
-    initializing: '.status.initContainerStatuses[*].state.running',
+    running: `${CONTAINERS}.state.running.startedAt`,
+    previousStart: `${CONTAINERS}.lastState.terminated.startedAt`,
+    previousEnd: `${CONTAINERS}.lastState.terminated.finishedAt`,
+    previousReason: `${CONTAINERS}.lastState.terminated.reason`,
+    restartCounts: `${CONTAINERS}.restartCount`,
     waiting: '.status.containerStatuses[*].state.waiting.reason',
     scheduled: '.status.conditions[?(@.type=="PodScheduled")]',
 };
 function parseController(owners) {
     const references = (0,query/* json */.Pq)(owners, []);
     return references.find(({ controller }) => controller) ?? null;
+}
+function parseLastCrash(cells) {
+    if (cells.previousStart === '' || /^(?:Unknown ?)+$/.test(cells.previousReason))
+        return null;
+    const latest = (cell) => Math.max(...cell.split(' ').map((each) => Date.parse(each) || 0));
+    const [startedAt, restartedAt] = [latest(cells.previousStart), latest(cells.running)];
+    const endedAt = latest(cells.previousEnd) || restartedAt;
+    const count = Math.max(...cells.restartCounts.split(' ').map(Number));
+    return { startedAt, endedAt, restartedAt: Math.max(restartedAt, endedAt), count };
 }
 function podQuery(...filters) {
     return (0,query/* query */.P)(['pods', '--all-namespaces', ...filters], POD_FIELDS, (cells) => {
@@ -46190,12 +46306,12 @@ function podQuery(...filters) {
             finalizers: (0,query/* json */.Pq)(cells.finalizers, []),
             ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
             hostPaths: hostPaths.flatMap(({ path, type = '' }) => (/Socket|Device/.test(type) ? [] : path)),
-            usesDevice: hostPaths.some(({ path }) => path.startsWith('/dev/')),
+            hasVolume: mounted.some((each) => !FILLED_FROM_API.some((source) => source in each)),
             isSafeToEvict: cells.safeToEvict === 'true',
             restarts: cells.restartPolicy !== 'Never',
             startedAt: Date.parse(cells.started || cells.created),
-            previousStartAt: Math.max(...cells.previous.split(' ').map((each) => Date.parse(each) || 0)),
-            hasRunningContainer: cells.running + cells.initializing !== '',
+            lastCrash: parseLastCrash(cells),
+            hasRunningContainer: cells.running !== '',
             waitingReason: cells.waiting.split(' ')[0] ?? '',
             schedulingError: (0,query/* json */.Pq)(cells.scheduled, {}).message ?? '',
         };
@@ -46560,8 +46676,6 @@ async function admitPods(servers, node, pods) {
     await servers.run(calls);
 }
 
-// EXTERNAL MODULE: ./lib/core/operations/step.js
-var step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/operations/restart-record.js
 var restart_record = __webpack_require__(66619);
 // EXTERNAL MODULE: ./lib/core/state/observed/last-applied-record.js
@@ -46692,7 +46806,6 @@ function isText(value) {
 
 
 
-const EXPIRY_DAYS = 14;
 function ownCountsQuery(node) {
     const fields = {
         name: '.metadata.name',
@@ -46706,22 +46819,21 @@ function storeOwnCounts(servers, node, counts) {
     return (0,patch_node/* annotateNode */.LT)(servers, node, annotations);
 }
 const UPGRADE_BASELINE = (0,query/* query */.P)(['configmaps', '--namespace=kube-system', '--field-selector=metadata.name=fleet-role'], { name: '.metadata.name', baseline: '.data.baseline' }, ({ baseline }) => baseline);
-async function readUpgradeBaseline(servers, now) {
+async function readUpgradeBaseline(servers) {
     const stored = await (0,query/* runQuery */.GB)(servers, UPGRADE_BASELINE);
     if (stored.kind === 'unknown')
         return stored;
     try {
-        const { releases, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
-        const isCurrent = now - savedAt < EXPIRY_DAYS * 86_400_000;
-        const counts = parseBaseline(JSON.stringify(ready)) ?? {};
-        return (0,known/* known */.eO)(isCurrent ? { releases: [...releases], ready: counts, revisions: [...revisions] } : null);
+        const { releases, savedAt, ready, revisions, crashed = [] } = JSON.parse(stored.value[0] ?? '');
+        const lists = { releases: [...releases], revisions: [...revisions], crashed: [...crashed] };
+        return (0,known/* known */.eO)({ ...lists, ready: parseBaseline(JSON.stringify(ready)) ?? {}, savedAt: Number(savedAt) });
     }
     catch {
         return (0,known/* known */.eO)(null);
     }
 }
-function storeUpgradeBaseline(servers, baseline, savedAt) {
-    return patchOrCreate(servers, { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) });
+function storeUpgradeBaseline(servers, baseline) {
+    return patchOrCreate(servers, { baseline: baseline && JSON.stringify(baseline) });
 }
 
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/desired-replicas.js
@@ -46745,6 +46857,7 @@ const desired_replicas_FIELDS = {
     daemons: '.status.desiredNumberScheduled',
     completed: '.status.completionTime',
     finished: '.status.finishedAt',
+    ended: '.status.completionTimestamp',
     phase: '.status.phase',
 };
 const parseCount = (cell) => (/^\d+$/.test(cell) ? Number(cell) : null);
@@ -46757,7 +46870,7 @@ function desiredReplicasQuery(kind) {
         daemons: parseCount(cells.daemons),
         isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
         ready: hasStatus(cells) ? Number(cells.ready) : null,
-        isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
+        isOver: Boolean(cells.deleted || cells.completed || cells.finished || cells.ended) || cells.phase === 'Succeeded',
     }));
 }
 async function readDesiredReplicas(servers, workloads) {
@@ -46794,26 +46907,26 @@ const REPLICA_SETS = (0,query/* query */.P)(['replicasets.apps', '--all-namespac
     replicas: Number(replicas),
 }));
 const PODS_AND_NODES = (0,query/* combine */.kg)({ Pod: podQuery(), ReplicaSet: REPLICA_SETS, Node: NODES });
-async function readPods(servers) {
+async function readPods(servers, now) {
     const lists = PODS_AND_NODES.parse((await servers.run([PODS_AND_NODES]))[0]);
     if (lists.kind === 'unknown')
         return lists;
     const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
-    return (0,known/* known */.eO)({ pods, replicaSets, nodes });
+    return (0,known/* known */.eO)({ pods, replicaSets, nodes, now });
 }
 async function observeDamage(servers, stalled, now) {
-    const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers, now), readPods(servers)]);
+    const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers), readPods(servers, now)]);
     if (snapshot.kind === 'unknown')
         return null;
     const baseline = (0,known/* valueOr */.dd)(stored, null);
-    const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value, now);
+    const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value);
     return { releases: baseline?.releases ?? null, shortfalls };
 }
 async function resumeBaseline(servers, turn, options) {
     if (!options.workloads.mayResume(turn))
         return step_result.OK;
     return (0,api_outage/* despiteOutage */.E1)(options, async () => {
-        const stored = await readUpgradeBaseline(servers, options.clock());
+        const stored = await readUpgradeBaseline(servers);
         if (stored.kind === 'unknown')
             return (0,step_result/* failed */.g)(`Could not read the ConfigMap kube-system/fleet-role: ${stored.why}`);
         options.workloads.resume(stored.value, turn);
@@ -46837,9 +46950,9 @@ class WorkloadWait {
         this.#options = options;
     }
     async check(isTolerated) {
-        const { workloads, progress } = this.#options;
+        const { workloads, progress, clock } = this.#options;
         this.#shortfalls = null;
-        const read = await readPods(this.#servers);
+        const read = await readPods(this.#servers, clock());
         if (read.kind === 'unknown')
             return (0,step_result/* failed */.g)(`Could not list the pods: ${read.why}`);
         this.snapshot = read.value;
@@ -46873,7 +46986,7 @@ class WorkloadWait {
         };
         let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, check);
         const shortfalls = (!result.ok && result.shortfalls) || [];
-        const owed = shortfalls.map(({ workload }) => delays.get(workload) ?? 0);
+        const owed = shortfalls.map(({ workload, recoversIn }) => Math.max(delays.get(workload) ?? 0, recoversIn));
         if (owed.length > 0 && !owed.includes(0) && (await (0,poll/* poll */.wt)(Math.max(...owed), options, check)).ok)
             result = step_result.OK;
         if (!result.ok && shortfalls.length > 0 && shortfalls.every(({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
@@ -46895,23 +47008,23 @@ class WorkloadWait {
 
 
 
-async function recordBaseline(servers, node, options, turn = step/* NO_TURN */.CS) {
+async function recordBaseline(servers, node, options, turn = operations_step/* NO_TURN */.CS) {
     const { workloads, clock } = options;
-    const storedBefore = JSON.stringify(workloads.stored);
     const wait = new WorkloadWait(servers, {}, { node: '' }, turn, options);
     let compared = await resumeBaseline(servers, turn, options);
-    if (compared.ok && turn !== step/* NO_TURN */.CS && !turn.isOverridden && !workloads.isEmpty)
+    const compares = turn !== operations_step/* NO_TURN */.CS && (turn.release !== '' || !turn.isOverridden);
+    if (compared.ok && compares && !workloads.isEmpty)
         compared = await wait.awaitReturn();
     if (!compared.ok)
         return compared;
     const recorded = await (0,api_outage/* despiteOutage */.E1)(options, async () => {
-        const snapshot = wait.snapshot ? (0,known/* known */.eO)(wait.snapshot) : await readPods(servers);
+        const snapshot = wait.snapshot ? (0,known/* known */.eO)(wait.snapshot) : await readPods(servers, clock());
         if (snapshot.kind === 'unknown')
             return (0,step_result/* failed */.g)(snapshot.why);
         const runners = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, runnerQuery(options.runnerSelector)), []);
-        const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
-        const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
-        const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : step_result.OK;
+        const own = workloads.extend(snapshot.value, { node, runners }, turn);
+        const needsSaving = turn.release !== '' && !turn.isDowngrade;
+        const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored) : step_result.OK;
         const counts = maxCounts(snapshot.value.nodes.find(({ name }) => name === node)?.ownCounts ?? {}, own);
         return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;
     });
@@ -48173,78 +48286,7 @@ async function recordNodeBeforeRestart(servers, node, observed) {
     return (0,patch_node/* annotateNode */.LT)(servers, node, { [BEFORE_RESTART]: JSON.stringify(before) });
 }
 
-;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/trial-pod.js
-
-
-
-
-
-
-
-
-
-
-
-const LABEL = 'fleet-role/trial';
-const IN_NAMESPACE = `--namespace=${pods_workloads/* SYSTEM_NAMESPACE */.eG}`;
-const SILENCE_SECONDS = 60;
-async function startTrialPod(servers, node, options) {
-    const id = (0,external_node_crypto_.randomUUID)();
-    const [created] = await servers.run([(0,kubectl_kubectl/* create */.vt)(buildJob(id, node, options.stepTimeoutSeconds + SILENCE_SECONDS))]);
-    if (created?.kind !== 'ok')
-        return step_result.OK;
-    const silenceEndsAt = (0,running_time/* runningTime */.XX)(options) + Math.min(SILENCE_SECONDS, options.stepTimeoutSeconds) * 1000;
-    let error = '';
-    const result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
-        const [pod] = (0,known/* valueOr */.dd)(await (0,query/* runQuery */.GB)(servers, podQuery(`--selector=${LABEL}=${id}`)), []);
-        if (pod && (!(0,pods_workloads/* isActivePod */.OV)(pod) || !['', 'ContainerCreating'].includes(pod.waitingReason)))
-            return step_result.OK;
-        if (pod)
-            error = (await readSandboxError(servers, pod.uid)) || error;
-        if (error === '' && (0,running_time/* runningTime */.XX)(options) >= silenceEndsAt)
-            return step_result.OK;
-        options.progress(`Waiting for ${node} to start a pod.`);
-        return (0,step_result/* failed */.g)(`${node} cannot start a pod on its new release. The kubelet reports: ${error}`);
-    });
-    await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
-    return result;
-}
-async function readSandboxError(servers, uid) {
-    const selector = `--field-selector=involvedObject.uid=${uid},reason=FailedCreatePodSandBox`;
-    const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, (0,table/* table */.tp)(['.message'])] }]);
-    return events?.kind === 'ok' ? (0,remote_output/* oneLine */.TN)(events.text.split('\n', 1).join()) : '';
-}
-function buildJob(id, nodeName, activeDeadlineSeconds) {
-    const labels = { [LABEL]: id };
-    const securityContext = {
-        runAsNonRoot: true,
-        allowPrivilegeEscalation: false,
-        capabilities: { drop: ['ALL'] },
-        seccompProfile: { type: 'RuntimeDefault' },
-    };
-    const spec = {
-        nodeName,
-        restartPolicy: 'Never',
-        terminationGracePeriodSeconds: 0,
-        automountServiceAccountToken: false,
-        tolerations: [{ operator: 'Exists' }],
-        containers: [{ name: 'trial', image: 'fleet-role.invalid/trial', imagePullPolicy: 'Never', securityContext }],
-    };
-    return {
-        apiVersion: 'batch/v1',
-        kind: 'Job',
-        metadata: { name: `fleet-role-trial-${id.slice(0, 8)}`, namespace: pods_workloads/* SYSTEM_NAMESPACE */.eG, labels },
-        spec: {
-            activeDeadlineSeconds,
-            backoffLimit: 0,
-            ttlSecondsAfterFinished: 0,
-            template: { metadata: { labels }, spec },
-        },
-    };
-}
-
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/await-workloads.js
-
 
 
 
@@ -48258,7 +48300,7 @@ function buildJob(id, nodeName, activeDeadlineSeconds) {
 const TRIAL_SECONDS = 60;
 const TRIAL_POLL_SECONDS = 10;
 async function awaitWorkloads(servers, node, step, options) {
-    const { ifUnready, takenOut } = step;
+    const { ifUnready } = step;
     let own = null;
     let result = await (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, async () => {
         const stored = await (0,query/* runQuery */.GB)(servers, ownCountsQuery(node));
@@ -48277,27 +48319,18 @@ async function awaitWorkloads(servers, node, step, options) {
         options.workloads.forgetTrials();
     if (!isTurnFinished && shortfalls.length > 0)
         await storeOwnCounts(servers, node, maxCounts(own ?? {}, ...shortfalls.map(({ counts }) => counts)));
-    if (own === null || !isTurnFinished || takenOut === 'this')
+    if (own === null || !isTurnFinished || (0,operations_step/* leavesNodeOut */.Vl)(step))
         return result;
     const removed = await (0,api_outage/* despiteOutage */.E1)(options, () => storeOwnCounts(servers, node, null));
     return removed.ok ? result : removed;
 }
-async function awaitTurn(servers, node, own, { ifUnready, acceptsStranded, takenOut, isRemoval, staysCordoned, turn = step/* NO_TURN */.CS }, options) {
-    const { workloads } = options;
+async function awaitTurn(servers, node, own, step, options) {
+    const [{ ifUnready, turn = operations_step/* NO_TURN */.CS }, { workloads }] = [step, options];
     const triesNode = ifUnready === 'fails' && workloads.beginsTrialOfNode(turn);
     let result = await resumeBaseline(servers, turn, options);
-    if (result.ok && triesNode)
-        result = await startTrialPod(servers, node, options);
     if (!result.ok || (workloads.isEmpty && Object.keys(own).length === 0))
         return result;
-    const rules = {
-        node,
-        skipsPodsNotAdmitted: acceptsStranded ?? (ifUnready === 'warns' && !isRemoval),
-        skipsRejected: takenOut !== undefined,
-        isRemoval: isRemoval === true,
-        staysCordoned: staysCordoned ?? takenOut === 'this',
-    };
-    const wait = new WorkloadWait(servers, own, rules, turn, options);
+    const wait = new WorkloadWait(servers, own, { ...step, node }, turn, options);
     if (turn.unrepaired.length > 0 && turn.upgradedRole === null)
         return awaitOnWayBack(wait, turn, options);
     result = await wait.awaitReturn();
@@ -48329,16 +48362,97 @@ async function holdTrial(wait, options) {
     };
     return (0,poll/* poll */.wt)(options.stepTimeoutSeconds, options, checkSteady, () => TRIAL_POLL_SECONDS);
 }
-async function awaitBaseline(servers, options, turn = step/* NO_TURN */.CS) {
+async function awaitBaseline(servers, options, turn = operations_step/* NO_TURN */.CS) {
     const { workloads } = options;
     const resumed = await resumeBaseline(servers, turn, options);
     if (!resumed.ok || workloads.isEmpty)
         return resumed;
-    const overdue = turn === step/* NO_TURN */.CS ? workloads.overdue : {};
+    const overdue = turn === operations_step/* NO_TURN */.CS ? workloads.overdue : {};
     return new WorkloadWait(servers, overdue, { node: '' }, turn, options).awaitReturn();
 }
 
+;// CONCATENATED MODULE: ./lib/adapters/kubernetes/pods/trial-pod.js
+
+
+
+
+
+
+
+
+
+
+const LABEL = 'fleet-role/trial';
+const IN_NAMESPACE = `--namespace=${pods_workloads/* SYSTEM_NAMESPACE */.eG}`;
+const ADMISSION_SECONDS = 60;
+async function startTrialPod(servers, node, options) {
+    const { stepTimeoutSeconds, workloads } = options;
+    const id = (0,external_node_crypto_.randomUUID)();
+    const name = `fleet-role-trial-${id.slice(0, 8)}`;
+    const patience = workloads.wasTrialRejected ? 0 : Math.min(ADMISSION_SECONDS, stepTimeoutSeconds);
+    const patienceEndsAt = (0,running_time/* runningTime */.XX)(options) + patience * 1000;
+    let [hasJob, rejection] = [false, ''];
+    const result = await (0,poll/* poll */.wt)(stepTimeoutSeconds, options, async () => {
+        const [created] = hasJob ? [] : await servers.run([(0,kubectl_kubectl/* create */.vt)(buildJob(name, id, node, stepTimeoutSeconds + 60))]);
+        hasJob = created === undefined || created.kind === 'ok' || created.why.includes('(AlreadyExists)');
+        const pods = await (0,query/* runQuery */.GB)(servers, podQuery(`--selector=${LABEL}=${id}`));
+        rejection = '';
+        if (pods.kind === 'unknown')
+            return (0,step_result/* failed */.g)(`Could not list the pods: ${pods.why}`);
+        const pod = pods.value.find(pods_workloads/* isActivePod */.OV) ?? pods.value[0];
+        if (pod && (0,pods_workloads/* isActivePod */.OV)(pod) && !['', 'ContainerCreating'].includes(pod.waitingReason))
+            return step_result.OK;
+        if (!hasJob && created?.kind === 'refused')
+            rejection = created.why;
+        else if (!pod)
+            rejection = await readWarning(servers, `involvedObject.name=${name},reason=FailedCreate`);
+        if (rejection !== '' && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt)
+            return step_result.OK;
+        options.progress(`Waiting for ${node} to start a pod.`);
+        const report = pod && ((await readWarning(servers, `involvedObject.uid=${pod.uid}`)) || pod.waitingReason);
+        if (!report)
+            return (0,step_result/* failed */.g)(`${node} has not begun to start a pod on its new release`);
+        const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
+        return { ok: false, reason, failsTrial: true };
+    });
+    await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
+    if (!result.ok || rejection === '' || workloads.wasTrialRejected)
+        return result;
+    workloads.wasTrialRejected = true;
+    return { ok: true, rejection };
+}
+async function readWarning(servers, subject) {
+    const selector = `--field-selector=${subject},type=Warning`;
+    const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, (0,table/* table */.tp)(['.message'])] }]);
+    return events?.kind === 'ok' ? (0,remote_output/* oneLine */.TN)(events.text.split('\n', 1).join()) : '';
+}
+function buildJob(name, id, nodeName, activeDeadlineSeconds) {
+    const labels = { [LABEL]: id };
+    const securityContext = {
+        runAsNonRoot: true,
+        allowPrivilegeEscalation: false,
+        capabilities: { drop: ['ALL'] },
+        seccompProfile: { type: 'RuntimeDefault' },
+    };
+    const spec = {
+        nodeName,
+        restartPolicy: 'Never',
+        terminationGracePeriodSeconds: 0,
+        automountServiceAccountToken: false,
+        tolerations: [{ operator: 'Exists' }],
+        containers: [{ name: 'trial', image: 'fleet-role.invalid/trial', imagePullPolicy: 'Never', securityContext }],
+    };
+    return {
+        apiVersion: 'batch/v1',
+        kind: 'Job',
+        metadata: { name, namespace: pods_workloads/* SYSTEM_NAMESPACE */.eG, labels },
+        spec: { activeDeadlineSeconds, ttlSecondsAfterFinished: 0, template: { metadata: { labels }, spec } },
+    };
+}
+
 ;// CONCATENATED MODULE: ./lib/adapters/kubernetes/execute-step.js
+
+
 
 
 
@@ -48359,6 +48473,12 @@ async function executeStep(context, options) {
         return awaitStableVoters(voters, step.seconds, context.watch.health, options);
     if (node === null)
         return (0,step_result/* failed */.g)(`The node name of ${step.host} is unknown because k3s has never run on it.`);
+    const turn = 'turn' in step ? step.turn : undefined;
+    if (turn?.isOverridden && turn.release !== '' && options.workloads.isEmpty)
+        await recordBaseline(servers, node, options, turn);
+    const tried = 'triesPod' in step && step.triesPod ? await startTrialPod(servers, node, options) : step_result.OK;
+    if (!tried.ok)
+        return tried;
     switch (step.action) {
         case 'drain': {
             const { lockLoss } = context;
@@ -48373,9 +48493,9 @@ async function executeStep(context, options) {
         case 'take-back':
             return takeBack(servers, node, options.run);
         case 'uncordon':
-            return returnToService(servers, node, options, step.precedesWait);
+            return { ...tried, ...(await returnToService(servers, node, options, step.precedesWait)) };
         case 'await-workloads':
-            return awaitWorkloads(servers, node, step, options);
+            return { ...tried, ...(await awaitWorkloads(servers, node, step, options)) };
         case 'remove-member':
             return requestMemberRemoval(servers, node, step.member);
         case 'cancel-removal':
@@ -48543,7 +48663,7 @@ function createClusterApi(connect, options) {
         recordMaintenance: (through, maintenance, history) => recordMaintenance(serversOf(through), maintenance, options, history),
         recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
         awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
-        discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
+        discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null),
         observeDamage: (through, stalled) => observeDamage(serversOf(through), stalled, options.clock()),
         reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
         lockLoss: lockLoss.signal,
@@ -50393,8 +50513,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 131 modules
-var clients = __webpack_require__(77921);
+// EXTERNAL MODULE: ./lib/engine/commands/execution/clients.js + 132 modules
+var clients = __webpack_require__(95303);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/plan.js
@@ -50500,7 +50620,10 @@ var option_names = __webpack_require__(38758);
 var bad_release = __webpack_require__(40488);
 // EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
 var pods_workloads = __webpack_require__(71623);
+// EXTERNAL MODULE: ./lib/core/text/sentences.js
+var sentences = __webpack_require__(84957);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/unready-workloads.js
+
 
 
 
@@ -50538,6 +50661,10 @@ function describeUnready({ reason, shortfalls }, hosts, { state }) {
 function describeExcused(workloads, host) {
     const message = `These workloads are not ready, possibly because they need a pod whose node is asleep or cordoned: ${(0,pods_workloads/* listObjects */.L)(workloads)}. Check them once that node is back.`;
     return { code: 'workloads-not-ready', message, hosts: [host] };
+}
+function describeRejectedTrial(why) {
+    const message = `Admission rejected the pod that tests a node's new release, so nodes took pods without that test: ${(0,sentences/* sentence */.em)(why)} Exempt the label fleet-role/trial in kube-system from that policy.`;
+    return { code: 'trial-rejected', message, hosts: [] };
 }
 
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/executor/close-baseline.js
@@ -51836,7 +51963,7 @@ async function withCheckpoints(step, host, context, execute) {
         return result;
     const isLate = (0,step_properties/* expectsRunningService */.fk)(step);
     const isOwnTurn = record.active.host === host.name && context.facts.state.intent.revertsUpgrade === undefined;
-    const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && isOwnTurn;
+    const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && !result.failsTrial && isOwnTurn;
     if (isLate || awaitsWorkloads)
         await storeMaintenance({ ...record, active: { ...record.active, isLate, awaitsWorkloads } }, host, context);
     return result;
@@ -51932,7 +52059,7 @@ function executeRunnerStep(step, host, context) {
 async function endMaintenance(halts, host, context) {
     const { facts, clients } = context;
     const turn = (0,progress/* describeTurn */.FX)(facts);
-    if (halts === undefined && turn !== undefined && !turn.isOverridden) {
+    if (halts === undefined && turn !== undefined && (turn.release !== '' || !turn.isOverridden)) {
         const compared = await clients.cluster.awaitBaseline(facts.members.apiServers, turn);
         if (!compared.ok)
             return failForWorkloads(compared, context);
@@ -52136,8 +52263,16 @@ async function executeThroughApi(step, host, context) {
         context.taintsAtDrain.set(step.host, result.taints);
     if (result.ok && result.excused)
         context.notes.push(describeExcused(result.excused, step.host));
+    if (result.rejection !== undefined)
+        context.notes.push(describeRejectedTrial(result.rejection));
     if (result.ok || !result.hasTimedOut)
         return result;
+    if (result.failsTrial) {
+        const { version, address, taints } = (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host);
+        const before = { version, address, taints, target: host.nodeVersion, failedTrial: host.nodeVersion };
+        await clients.cluster.executeStep(through, { ...step, action: 'record-node', before }, host.host.nodeName, []);
+        return result;
+    }
     if (step.action === 'await-workloads' && step.ifUnready === 'warns') {
         context.notes.push(describeUnready(result, [step.host], facts));
         return step_result.OK;
@@ -52795,6 +52930,7 @@ function describeUnschedulablePods(workloads) {
 
 
 
+
 async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
@@ -52866,7 +53002,7 @@ function listExpectedTaints({ view, steps, taintsAtDrain }) {
     const expected = new Map();
     for (const [name, own] of Map.groupBy(steps.started, ({ host }) => host)) {
         const [before, host] = [start.host(name), end.host(name)];
-        const isReturned = own.some((step) => step.action === 'await-workloads' && step.takenOut !== 'this');
+        const isReturned = own.some((step) => step.action === 'await-workloads' && !(0,operations_step/* leavesNodeOut */.Vl)(step));
         if (!isReturned || !before?.node || host === undefined)
             continue;
         const added = own.flatMap((step) => (step.action === 'sync-taints' ? step.add : []));
@@ -55590,11 +55726,14 @@ __webpack_require__.d(__webpack_exports__, {
   k: () => (/* binding */ Progress)
 });
 
+// EXTERNAL MODULE: ./lib/core/operations/step.js
+var step = __webpack_require__(79098);
 // EXTERNAL MODULE: ./lib/core/text/lists.js
 var lists = __webpack_require__(35498);
 // EXTERNAL MODULE: ./lib/core/text/sentences.js
 var sentences = __webpack_require__(84957);
 ;// CONCATENATED MODULE: ./lib/core/report/progress-phases.js
+
 
 
 const PHASE_ENDS = {
@@ -55615,12 +55754,12 @@ const PHASE_ENDS = {
     },
     'await-ready': ({ host, role }) => `The k3s ${role} on ${host} is ready`,
     settle: () => 'The servers stayed healthy',
-    'await-workloads': ({ host, staysCordoned, gainedTaints, takenOut }) => {
-        if (takenOut === 'this')
+    'await-workloads': ({ host, nodeOutcome, gainedTaints }) => {
+        if ((0,step/* leavesNodeOut */.Vl)({ nodeOutcome }))
             return `Waited for the pods that left ${host}`;
         if (gainedTaints !== undefined)
             return `${host} is ready, but is tainted with ${(0,lists/* formatList */.ki)(gainedTaints)}`;
-        return `${host} is ${staysCordoned ? 'ready, and stays cordoned' : 'back in service'}`;
+        return `${host} is ${nodeOutcome === 'stays-cordoned' ? 'ready, and stays cordoned' : 'back in service'}`;
     },
     'delete-node': ({ host }) => `Removed ${host} from the cluster`,
 };
@@ -55780,7 +55919,7 @@ class Progress {
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
 /* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
-/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77921);
+/* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95303);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78856);
 
 

@@ -123,7 +123,7 @@ it("the role controller's swap and status are read, and a planned restart is mar
   await fleet.kubectl(`set env deployment/fleet-role --namespace=${namespace} FLEET_ROLE_VOTE_ONLY=false`);
   expect(await readStatus()).toBeUndefined();
 
-  await executeStep({ action: 'await-workloads', ifUnready: 'skips', marksRestart: true });
+  await executeStep({ action: 'await-workloads', ifUnready: 'skips', nodeOutcome: 'returns', marksRestart: true });
   const { metadata } = JSON.parse(await fleet.kubectl('get node mini-3 --output=json'));
   expect(metadata.annotations['github-runner.exadev.com/host-agent-restarted']).toMatch(/^[-\d]{10}T[:\d]{8}Z$/);
 });

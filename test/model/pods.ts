@@ -87,16 +87,24 @@ export class Pods extends FakeCluster {
       if (this.seconds - startedAt >= spec.activeDeadlineSeconds) {
         this.delete('pods', name, namespace);
         if (spec.ttlSecondsAfterFinished === 0) this.delete('jobs.batch', name, namespace);
-      } else if (this.admitsPods) {
-        const message = this.sandboxErrorOn(spec.template.spec.nodeName);
-        const status = { phase: 'Pending', ...waiting(message ? 'ContainerCreating' : 'ErrImageNeverPull') };
+      } else if (!this.admitsPods) {
+        this.#warn(metadata, { name }, 'FailedCreate', 'Error creating: the policy "signed-images" denied the request');
+      } else {
+        const { nodeName } = spec.template.spec;
+        const isSilent = this.#asleep.has(nodeName);
+        const message = isSilent ? undefined : this.sandboxErrorOn(nodeName);
+        const state = waiting(message ? 'ContainerCreating' : 'ErrImageNeverPull');
+        const status = { phase: 'Pending', ...(!isSilent && state) };
         const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, controller: true }];
         const { labels } = spec.template.metadata;
         putPod(this, name, { metadata: { namespace, labels, ownerReferences }, spec: spec.template.spec, status });
-        if (message)
-          this.put('events', { metadata, involvedObject: { uid: name }, reason: 'FailedCreatePodSandBox', message });
+        if (message) this.#warn(metadata, { uid: name }, 'FailedCreatePodSandBox', message);
       }
     }
+  }
+
+  #warn(metadata: object, involvedObject: object, reason: string, message: string): void {
+    this.put('events', { metadata, involvedObject, type: 'Warning', reason, message });
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */
@@ -240,6 +248,7 @@ export class Pods extends FakeCluster {
     const model = factory(undefined as never, undefined as never);
     const sleep = async (milliseconds: number) => {
       simulation.now += milliseconds;
+      this.#follow(simulation.state);
       this.pass(milliseconds / 1000);
       this.duringRun();
     };

@@ -561,7 +561,7 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'settle':
       return byApi(() => (votersOf(state, 0).every((voter) => isHealthy(state, 0, voter)) ? state : 'waits'));
     case 'await-workloads':
-      if (step.takenOut === 'this') return byApi(() => state);
+      if (step.nodeOutcome === 'taken-out' || step.nodeOutcome === 'removed') return byApi(() => state);
       if (node?.takenOut) return applyStep(withNode(state, name, { takenOut: undefined }), step);
       if (!node?.hasBaseline)
         return byApi(() => (node?.beforeRestart ? withNode(state, name, { beforeRestart: undefined }) : state));

@@ -2,6 +2,7 @@ import { CRASHING, putPod, READY, UNSCHEDULABLE, waiting } from '../adapters/kub
 import type { JobOptions } from '../docs/on-github.js';
 import { minis } from '../docs/samples/operator.js';
 import type { State } from './fleet.js';
+import { Container } from './kubelet.js';
 import { Pods } from './pods.js';
 
 // Workloads whose health, size and revision a test derives from the time and from the hosts' releases.
@@ -13,6 +14,7 @@ const STATUS = {
   ready: READY,
   crashing: CRASHING,
   unready: { conditions: [{ type: 'Ready', status: 'False' }] },
+  restarting: { conditions: [{ type: 'Ready', status: 'False' }] },
   creating: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }], ...waiting('ContainerCreating') },
 };
 
@@ -27,6 +29,8 @@ export interface Script {
   readonly isTied?: boolean;
   /** `isNew` is false for the pods that were there from the start. */
   readonly health?: (node: string, isNew: boolean) => Health | undefined;
+  /** When a run of a container that began at `startedAt` ends in a crash, if it does. */
+  readonly exitsAt?: (startedAt: number, node: string) => number | undefined;
   /** Null deletes the workload. */
   readonly replicas?: () => number | null;
   /** A new revision replaces all pods at once. */
@@ -38,6 +42,7 @@ interface Replica {
   readonly revision: string;
   node: string | undefined;
   startsAt: number;
+  container?: Container;
   health?: Health;
   changedAt?: number;
 }
@@ -46,15 +51,36 @@ export class ScriptedPods extends Pods {
   readonly #replicas = new Map<string, readonly Replica[]>();
   #state: (() => State) | undefined;
   #serial = 0;
+  readonly #starts = new Map<string, number>();
+  /** When k3s was restarted on a server. */
+  readonly serverRestarts: number[] = [];
 
   releaseOf = (node: string): string | undefined => this.#state?.().machines[node]?.k3s?.running;
   isAwake = (node: string): boolean => this.get('nodes', node)?.status.conditions[0].status === 'True';
   isUp = (app: string): boolean => this.#replicas.get(app).some(({ health }) => health === 'ready');
 
-  /** For how long a pod of the workload has been crashing or unready. Negative if none is. */
+  restartsOf = (app: string): number => Math.max(...this.#replicas.get(app).map((pod) => pod.container?.restarts ?? 0));
+
+  /** For how long a pod of the workload has been unready, or seen to be in a crash loop. Negative if none is. */
   failingSeconds(app: string): number {
-    const failing = this.#replicas.get(app).filter(({ health }) => health === 'crashing' || health === 'unready');
-    return Math.max(-1, ...failing.map(({ changedAt }) => this.seconds - changedAt));
+    const since = this.#replicas.get(app).flatMap(({ health, changedAt, container }) => {
+      if (container?.loopsSince !== undefined) return container.loopsSince;
+      return health === 'crashing' || health === 'unready' ? changedAt : [];
+    });
+    return Math.max(-1, ...since.map((at) => this.seconds - at));
+  }
+
+  /** A restart counts from before the time in which its Node becomes Ready. */
+  override pass(seconds: number): void {
+    for (const [node, { k3s, server, systemd }] of Object.entries(this.#state?.().machines ?? {})) {
+      const hasRestarted = (this.#starts.get(node) ?? k3s?.starts) !== k3s?.starts;
+      this.#starts.set(node, k3s?.starts);
+      if (!hasRestarted) continue;
+      if (server === 'runs') this.serverRestarts.push(this.seconds);
+      const stopped = systemd ? [] : [...this.#replicas.values()].flat().filter((pod) => pod.node === node);
+      for (const { container } of stopped) container?.restartWithNode(this.seconds);
+    }
+    super.pass(seconds);
   }
 
   workload(app: string, script: Script = {}): void {
@@ -88,6 +114,7 @@ export class ScriptedPods extends Pods {
           if (kind === 'DaemonSet') pod.node = nodes.find((each) => !replicas.some(({ node }) => node === each));
           else pod.node = isFirst ? first : this.#findEmptiest(free);
           pod.startsAt = isFirst ? 0 : this.seconds + START_SECONDS;
+          if (script.exitsAt && pod.node) pod.container = new Container(isFirst ? -86_400 : pod.startsAt);
         }
         const labels = { app, [kind === 'Deployment' ? 'pod-template-hash' : 'controller-revision-hash']: revision };
         putPod(this, pod.name, {
@@ -103,10 +130,14 @@ export class ScriptedPods extends Pods {
 
   #statusOf(pod: Replica, script: Script): object {
     let health = this.seconds < pod.startsAt ? 'creating' : (script.health?.(pod.node, pod.startsAt > 0) ?? 'ready');
+    const container = health === 'ready' ? pod.container : undefined;
+    container?.runUntil(this.seconds, (startedAt) => script.exitsAt(startedAt, pod.node));
+    if (container?.isRunning(this.seconds) === false) health = 'restarting';
     if (!this.isAwake(pod.node)) health = 'unready';
     if (health !== pod.health) [pod.health, pod.changedAt] = [health, this.seconds];
     const lastTransitionTime = new Date(Date.now() - (this.seconds - pod.changedAt) * 1000).toISOString();
-    return { ...STATUS[health], conditions: [{ ...STATUS[health].conditions[0], lastTransitionTime }] };
+    const conditions = [{ ...STATUS[health].conditions[0], lastTransitionTime }];
+    return { ...STATUS[health], conditions, ...(container && { containerStatuses: [container.status(this.seconds)] }) };
   }
 
   #findEmptiest(nodes: readonly string[]): string | undefined {

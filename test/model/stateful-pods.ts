@@ -154,6 +154,8 @@ export class StatefulPods extends FragilePods {
     const owners = [{ apiVersion: 'ceph.rook.io/v1', kind: 'CephCluster', name: 'ceph', controller: true }];
     const logs = { name: 'log', hostPath: { path: '/var/lib/rook/rook-ceph/log' } };
     this.app('mgr', nodes[0], { volumes: [logs] });
+    const csiLogs = { name: 'log', hostPath: { path: '/var/lib/cephcsi/rook-ceph.rbd.csi.ceph.com-ctrlplugin' } };
+    this.app('ctrlplugin', nodes.at(-1), { volumes: [csiLogs] });
     for (const node of nodes) this.app(`osd-${node}`, node, { isPinned: true, volumes: [logs] });
     let [recovering, cleanAt] = ['', 0];
     const takeDown = (node: string) => {

@@ -119,7 +119,7 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
       recordMaintenance(serversOf(through), maintenance, options, history),
     recordBaseline: (through, node, turn) => recordBaseline(serversOf(through), node, stepOptions, turn),
     awaitBaseline: (through, turn) => awaitBaseline(serversOf(through), stepOptions, turn),
-    discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null, options.clock()),
+    discardBaseline: (through) => storeUpgradeBaseline(serversOf(through), null),
     observeDamage: (through, stalled) => observeDamage(serversOf(through), stalled, options.clock()),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,

@@ -1,6 +1,6 @@
 // Dispatches each step that uses the Kubernetes API to the file that implements it.
 
-import { failed, type StepResult } from '#core/operations/step-result.js';
+import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { takeBack, takeOut } from './drain/cordon.js';
 import { drain } from './drain/drain-node.js';
 import { returnToService } from './drain/uncordon.js';
@@ -21,6 +21,8 @@ import { awaitNode, recordNodeBeforeRestart } from './nodes/readiness.js';
 import { syncTaints } from './nodes/taints.js';
 import type { StepOptions } from './options.js';
 import { awaitWorkloads } from './pods/await-workloads.js';
+import { recordBaseline } from './pods/record-baseline.js';
+import { startTrialPod } from './pods/trial-pod.js';
 import type { StepContext } from './step-context.js';
 
 /** Steps are idempotent: one that is already complete succeeds. */
@@ -29,6 +31,12 @@ export async function executeStep(context: StepContext, options: StepOptions): P
   const servers = new Servers(() => through);
   if (step.action === 'settle') return awaitStableVoters(voters, step.seconds, context.watch.health, options);
   if (node === null) return failed(`The node name of ${step.host} is unknown because k3s has never run on it.`);
+  // An override accepts what has failed by now, and not what fails while the first drain waits for a job.
+  const turn = 'turn' in step ? step.turn : undefined;
+  if (turn?.isOverridden && turn.release !== '' && options.workloads.isEmpty)
+    await recordBaseline(servers, node, options, turn);
+  const tried = 'triesPod' in step && step.triesPod ? await startTrialPod(servers, node, options) : OK;
+  if (!tried.ok) return tried;
   switch (step.action) {
     case 'drain': {
       // A drain can last for hours, so losing the lock ends it as a cancellation does.
@@ -44,9 +52,9 @@ export async function executeStep(context: StepContext, options: StepOptions): P
     case 'take-back':
       return takeBack(servers, node, options.run);
     case 'uncordon':
-      return returnToService(servers, node, options, step.precedesWait);
+      return { ...tried, ...(await returnToService(servers, node, options, step.precedesWait)) };
     case 'await-workloads':
-      return awaitWorkloads(servers, node, step, options);
+      return { ...tried, ...(await awaitWorkloads(servers, node, step, options)) };
     case 'remove-member':
       return requestMemberRemoval(servers, node, step.member);
     case 'cancel-removal':

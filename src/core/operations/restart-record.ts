@@ -75,8 +75,10 @@ export interface ActiveHost extends NodeBeforeRestart {
 export interface NodeBeforeRestart {
   /** The kubelet's version. */
   readonly version?: string | undefined;
-  /** Set by an upgrade out of turn or an apply's repair: its release. `version` is then not compared. */
+  /** The release of an upgrade out of turn, an apply's repair or a failed trial. `version` is then not compared. */
   readonly target?: string | undefined;
+  /** The release on which the kubelet has failed to start the pod of a trial. */
+  readonly failedTrial?: string | undefined;
   /** The Node's first InternalIP. */
   readonly address?: string | undefined;
   readonly reachesKubelet?: boolean;

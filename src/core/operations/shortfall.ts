@@ -8,9 +8,11 @@ export interface Shortfall {
   readonly counts: Readonly<Record<string, number>>;
   /** The nodes of its unready pods. */
   readonly nodes: readonly string[];
-  /** One of those pods is in a crash loop. */
+  /** One of those pods is in a crash loop, or may be. */
   readonly isCrashing: boolean;
-  /** When the first of them failed, in milliseconds. Infinite if they are all still being created. */
+  /** If they all run again after a crash: the seconds that they need to show that it was harmless. Otherwise 0. */
+  readonly recoversIn: number;
+  /** When the first of them failed, in milliseconds: 0 in a crash loop, and infinite if none is known to have failed. */
   readonly failedAt: number;
   /** They run, but may be unready only because another workload waits for a node. */
   readonly mayDependOnAbsentNode: boolean;

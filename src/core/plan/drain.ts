@@ -64,6 +64,7 @@ function planTakeOut(facts: Facts, host: HostFacts, isBrokenAgent: boolean): Nex
   if (!host.did('drain')) return next;
 
   // The evicted pods get time to start elsewhere. Otherwise, the drain of the next machine could evict the last ready
-  // replica of a workload. `takenOut` says that this node stays out, so pods that fit no other node are not awaited.
-  return batch(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
+  // replica of a workload. This node stays out, so pods that fit no other node are not awaited.
+  const wait = { action: 'await-workloads', ifUnready: 'warns', nodeOutcome: 'taken-out' } as const;
+  return batch(host.name, WHY, ...next.steps, wait);
 }

@@ -1,4 +1,5 @@
 import type { Action } from '#core/operations/step.js';
+import { leavesNodeOut } from '#core/operations/step.js';
 import type { PlannedStep } from '#core/plan/planned-step.js';
 import { formatList } from '#core/text/lists.js';
 import { count } from '#core/text/sentences.js';
@@ -28,10 +29,10 @@ const PHASE_ENDS: { readonly [A in Action]?: DescribeEnd<A> } = {
   },
   'await-ready': ({ host, role }) => `The k3s ${role} on ${host} is ready`,
   settle: () => 'The servers stayed healthy',
-  'await-workloads': ({ host, staysCordoned, gainedTaints, takenOut }) => {
-    if (takenOut === 'this') return `Waited for the pods that left ${host}`;
+  'await-workloads': ({ host, nodeOutcome, gainedTaints }) => {
+    if (leavesNodeOut({ nodeOutcome })) return `Waited for the pods that left ${host}`;
     if (gainedTaints !== undefined) return `${host} is ready, but is tainted with ${formatList(gainedTaints)}`;
-    return `${host} is ${staysCordoned ? 'ready, and stays cordoned' : 'back in service'}`;
+    return `${host} is ${nodeOutcome === 'stays-cordoned' ? 'ready, and stays cordoned' : 'back in service'}`;
   },
   'delete-node': ({ host }) => `Removed ${host} from the cluster`,
 };

@@ -204,6 +204,11 @@ export const OUT_OF_TURN_NODE = {
     '{"version":"v1.34.1+k3s1","address":"10.0.0.4","target":"v1.34.3+k3s1","reachesKubelet":true}',
 };
 
+/** The key of the ConfigMap that 8bbd378b writes during an upgrade. */
+export const UPGRADE_BASELINE = {
+  baseline: '{"releases":["v1.34.8+k3s1"],"ready":{"ReplicaSet apps/web":1},"revisions":[""],"savedAt":1772366400000}',
+};
+
 /** What 056beeb leaves in `server/db` after three SQLite backups, and a fourth that was killed. */
 export const SQLITE_BACKUPS: readonly string[] = [
   'fleet-role-backup-20260101T120000Z/state.db',

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CRASHING, putDnsDeployment, putDnsPod, putPod, READY } from '../../adapters/kubernetes/objects.js';
-import type { Job, JobOptions } from '../../docs/on-github.js';
+import type { JobOptions } from '../../docs/on-github.js';
 import { minis } from '../../docs/samples/operator.js';
 import { plainTextOf } from '../../helpers/check-text.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
@@ -12,11 +12,13 @@ import { withVersions } from '../../model/maintenance.js';
 import {
   FIX,
   failing,
+  follow,
   isGreen,
   MINOR,
   NO_IMAGE,
   OLD,
   PATCH,
+  readWayBack,
   textOf,
   type UpgradingOwner,
   upgradingOwner,
@@ -46,25 +48,6 @@ async function setUp(damage: Partial<Damage> = {}, { macs = false, servers = 3 }
     upgraded: () => NODES.filter((_, index) => owner.running()[index] === release),
     status: () => owner.on.manual({ mode: 'status' }, pods.options),
   };
-}
-
-/** The steps of a report's way back, as one clause. */
-function readWayBack(job: Job): string {
-  const [, steps] = /To (?:give this release up|downgrade), (.*?)(?:: see|\.$)/m.exec(textOf(job)) ?? [];
-  expect(steps, textOf(job)).toBeDefined();
-  return steps;
-}
-
-/** Merges the edit that the clause names, and starts each run that it names. Every run has to pass. */
-async function follow(owner: UpgradingOwner, steps: string, options?: JobOptions): Promise<void> {
-  const [, version, hosts] = /^declare (v\S+)(?: again)?(?: for (mini.*?)(?: only|, and run))?/.exec(steps) ?? [];
-  const release = version?.replace('-k3s', '+k3s');
-  if (release)
-    await owner.merge(hosts ? owner.pin(release, ...hosts.match(/mini\d/g)) : owner.declare(release), options);
-  for (const [, fields] of steps.matchAll(/the workflow \((.*?)\)/g)) {
-    const run = await owner.on.manual(Object.fromEntries(fields.split(', ').map((each) => each.split(': '))), options);
-    expect(isGreen(run), textOf(run)).toBe(true);
-  }
 }
 
 const releases = fc.record({

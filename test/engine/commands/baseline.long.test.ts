@@ -23,6 +23,12 @@ const upgraded = (owner: UpgradingOwner, release = PATCH) =>
   NODES.filter((_, index) => owner.running()[index] === release);
 const storedIn = (pods: ScriptedPods) => pods.get('configmaps', 'fleet-role', 'kube-system').data ?? {};
 
+/** The clock of a run does not follow the time of the pods. */
+function backdate(pods: ScriptedPods, seconds: number): void {
+  const baseline = JSON.parse(storedIn(pods).baseline);
+  storedIn(pods).baseline = JSON.stringify({ ...baseline, savedAt: baseline.savedAt - seconds * 1000 });
+}
+
 describe('a day after the trial of one server, an application on an agent fails', SLOW, () => {
   async function setUp(isCause = (pods: ScriptedPods) => NODES.some((node) => pods.releaseOf(node) === PATCH)) {
     const [owner, pods] = [await declaringOwner(true), new ScriptedPods()];
@@ -75,14 +81,11 @@ describe('a day after the trial of one server, an application on an agent fails'
     expect(textOf(await owner.on.nightly(pods.options))).toContain(`k3s ${FIX} has probably broken`);
   });
 
-  test.each([
-    [13, false],
-    [15, true],
-  ])('the baseline is %i days old', async (days, isExpired) => {
+  test('the release reaches no other node a year later either', async () => {
     const { owner, pods } = await setUp();
-    const baseline = JSON.parse(storedIn(pods).baseline);
-    storedIn(pods).baseline = JSON.stringify({ ...baseline, savedAt: baseline.savedAt - days * DAY * 1000 });
-    expect(isGreen(await owner.on.manual({ mode: 'status' }, pods.options))).toBe(isExpired);
+    backdate(pods, 365 * DAY);
+    const jobs = [await owner.on.nightly(pods.options), await owner.on.manual({ mode: 'upgrade' }, pods.options)];
+    expect([jobs.map(isGreen), upgraded(owner)]).toEqual([[false, false], ['mini3']]);
   });
 });
 
@@ -161,19 +164,52 @@ describe('an upgrade', SLOW, () => {
     expect([isGreen(second.apply), upgraded(owner)], textOf(second.apply)).toEqual([true, NODES]);
   });
 
-  test.each([
-    ['servers', ['mini2']],
-    ['agents', minis(1, 2, 3, 4)],
-  ])('stops at the first of the %s that can start no pod, although none has moved there', async (role, expected) => {
+  test.each([90, 550, 1500])(
+    'of one server has put an application into a loop with runs of %i seconds',
+    async (uptime) => {
+      const [owner, pods] = [await declaringOwner(false), new ScriptedPods()];
+      const exitsAt = (startedAt: number) => Math.max(startedAt, pods.serverRestarts[0] + 300) + uptime;
+      pods.workload('operator', { node: 'mini5', exitsAt });
+      await owner.on.manual({ mode: 'upgrade', host: 'mini2' }, pods.options);
+      backdate(pods, DAY);
+      for (const pause of [DAY, uptime / 3, uptime / 3]) {
+        pods.pause(pause);
+        const jobs = [await owner.on.nightly(pods.options), await owner.on.manual({ mode: 'upgrade' }, pods.options)];
+        for (const job of jobs) expect(textOf(job)).toContain('has probably broken Deployment apps/operator');
+      }
+      expect(upgraded(owner)).toEqual(['mini2']);
+    },
+  );
+});
+
+describe('the printed override for an application that does not start again', SLOW, () => {
+  async function setUp(isBroken: (pods: ScriptedPods, node: string) => boolean) {
     const [owner, pods] = [await upgradingOwner({ macs: false }), new ScriptedPods()];
-    for (const node of NODES) pods.workload(`db-${node}`, { node, isTied: true });
-    pods.sandboxErrorOn = (node) =>
-      role === 'servers' || node > 'mini3' ? 'failed to find plugin "flannel"' : undefined;
-    for (const edit of [owner.declare(PATCH), owner.unrelated]) {
-      const { apply } = await owner.merge(edit, pods.options);
-      expect([isGreen(apply), upgraded(owner), pods.list('jobs.batch')]).toEqual([false, expected, []]);
-      expect(textOf(apply)).toMatch(/cannot start a pod.*failed to find plugin/);
-    }
+    pods.workload('network', { kind: 'DaemonSet', health: (node) => (isBroken(pods, node) ? 'crashing' : undefined) });
+    pods.workload('blog', { node: 'mini2', health: (_, isNew) => (isNew ? 'creating' : undefined) });
+    const { apply } = await owner.merge(owner.declare(PATCH), pods.options);
+    return { owner, pods, goOn: () => owner.on.manual(readWayOn(apply), pods.options) };
+  }
+
+  test('does not accept what the release breaks next', async () => {
+    const { owner, goOn } = await setUp((pods, node) => node > 'mini3' && pods.releaseOf(node) === PATCH);
+    const run = await goOn();
+    expect([isGreen(run), upgraded(owner), textOf(run)]).toEqual([
+      false,
+      minis(1, 2, 3, 4),
+      expect.stringContaining('apps/network'),
+    ]);
+  });
+
+  test('does not accept what fails while the next drain waits for a job', async () => {
+    const { owner, pods, goOn } = await setUp((each, node) => node === 'mini2' && each.seconds > 1500);
+    pods.busyRunner('mini3', 1800);
+    expect([isGreen(await goOn()), upgraded(owner)]).toEqual([false, ['mini2']]);
+  });
+
+  test('finishes a good upgrade', async () => {
+    const { owner, goOn } = await setUp(() => false);
+    expect([isGreen(await goOn()), upgraded(owner)]).toEqual([true, NODES]);
   });
 });
 

@@ -142,9 +142,9 @@ describe('while an agent is taken out', () => {
   test("another node's uncordon does not wait for the pods that need it", async () => {
     const session = await withTakenOut(['n4', 'n5']);
     const waits = [];
-    const inject = (step) => void (step.action === 'await-workloads' && waits.push(step.takenOut));
+    const inject = (step) => void (step.action === 'await-workloads' && waits.push(step.isOtherTakenOut));
     for (const host of ['n4', 'n5']) await session.run(`uncordon ${host}`, { inject });
-    expect(waits).toEqual(['other', undefined]);
+    expect(waits).toEqual([true, undefined]);
   });
 
   test('it is not promoted', async () => {

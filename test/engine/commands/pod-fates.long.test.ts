@@ -7,6 +7,7 @@ import { propertyRuns } from '../../helpers/property-runs.js';
 import { loseDatastore, onSqlite } from '../../model/events.js';
 import { withMachine } from '../../model/fleet.js';
 import { FragilePods } from '../../model/fragile-pods.js';
+import { withVersions } from '../../model/maintenance.js';
 import { mounting, SAFE_TO_EVICT, StatefulPods } from '../../model/stateful-pods.js';
 import { isGreen, MINOR, PATCH, textOf, type UpgradingOwner, upgradingOwner } from './upgrading-owner.js';
 
@@ -227,4 +228,25 @@ test.each([true, false])('a pod without a controller outlasts the migration from
   }, pods.options);
   expect([apply.result, [...pods.lost]], textOf(apply)).toEqual(['applied', []]);
   expect(textOf(apply)).toMatch(/stayed on mini1.*apps\/shell/);
+});
+
+// The kubelet of 1.31 restarts every container that an earlier one has started.
+test.each([
+  ['v1.30.14+k3s2', 'v1.31.14+k3s1', false],
+  ['v1.31.14+k3s1', 'v1.32.13+k3s1', true],
+])('under systemd from %s to %s, a Job runs during the restart: %s', SLOW, async (from, to, keepsRunning) => {
+  const [owner, pods] = [await upgradingOwner({ macs: false }), new StatefulPods()];
+  owner.operator.happen(withVersions, from);
+  await owner.push(owner.declare(from));
+  pods.job('backup', 'mini5', 3000);
+  let wasRunning: boolean | undefined;
+  const { plan, apply } = await owner.merge(owner.declare(to), {
+    ...pods.options,
+    beforeStep(state, { action, host }) {
+      if (action === 'restart-service' && host === 'mini5') wasRunning = pods.pod('backup') !== null;
+      return state;
+    },
+  });
+  const isPromised = plainTextOf(plan.check).includes('keep running');
+  expect([isGreen(apply), wasRunning, isPromised], textOf(apply)).toEqual([true, keepsRunning, keepsRunning]);
 });

@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { expect } from 'vitest';
 import { type Job, type JobOptions, OnGitHub } from '../../docs/on-github.js';
 import { minis, Operator } from '../../docs/samples/operator.js';
 import { plainTextOf } from '../../helpers/check-text.js';
@@ -29,6 +30,25 @@ export function readWayOn(job: Job): Record<string, string> {
   const [, fields] = /(?:regardless|unrelated), run the workflow \((.*?)\)/.exec(textOf(job)) ?? [];
   if (fields === undefined) throw new Error(`The report has no way on: ${textOf(job)}`);
   return Object.fromEntries(fields.split(', ').map((each) => each.split(': ')));
+}
+
+/** The steps of a report's way back, as one clause. */
+export function readWayBack(job: Job): string {
+  const [, steps] = /To (?:give this release up|downgrade), (.*?)(?:: see|\.$)/m.exec(textOf(job)) ?? [];
+  expect(steps, textOf(job)).toBeDefined();
+  return steps;
+}
+
+/** Merges the edit that the clause names, and starts each run that it names. Every run has to pass. */
+export async function follow(owner: UpgradingOwner, steps: string, options?: JobOptions): Promise<void> {
+  const [, version, hosts] = /^declare (v\S+)(?: again)?(?: for (mini.*?)(?: only|, and run))?/.exec(steps) ?? [];
+  const release = version?.replace('-k3s', '+k3s');
+  if (release)
+    await owner.merge(hosts ? owner.pin(release, ...hosts.match(/mini\d/g)) : owner.declare(release), options);
+  for (const [, fields] of steps.matchAll(/the workflow \((.*?)\)/g)) {
+    const run = await owner.on.manual(Object.fromEntries(fields.split(', ').map((each) => each.split(': '))), options);
+    expect(isGreen(run), textOf(run)).toBe(true);
+  }
 }
 
 /** The nodes that a check says its merge may restart. A warning or a note does not count. */

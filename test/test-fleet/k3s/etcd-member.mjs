@@ -8,7 +8,7 @@ import { ETCD_PEER, ETCD_SERVER } from './certificates.mjs';
 import { LOCAL_ETCD, LOCAL_GRPC, members, recentStatus } from './etcd.mjs';
 import { every } from './loops.mjs';
 import { startProgram } from './processes.mjs';
-import { readRelease } from './release.mjs';
+import { RELEASE, readRelease } from './release.mjs';
 import {
   ADDRESS,
   fatal,
@@ -96,7 +96,11 @@ export async function checkMembership() {
   const self = `${memberName()}=${PEER_URL}`;
   const found = (await members()).flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
   if (found.includes(self)) return;
-  throw new Error(`this server is not a member of the etcd cluster. Found [${found.join(' ')}], expect: ${self}`);
+  const [minor, patch] = RELEASE.version.match(/\d+/g).slice(1).map(Number);
+  // k3s corrected a typing error in these patch releases.
+  const isCorrected = minor > 35 || patch >= { 33: 11, 34: 7, 35: 4 }[minor];
+  const verdict = isCorrected ? 'is not' : 'is a not';
+  throw new Error(`this server ${verdict} a member of the etcd cluster. Found [${found.join(' ')}], expect: ${self}`);
 }
 
 /**

@@ -17,7 +17,7 @@ import type { Connection } from '../ssh/connection.js';
 const MAX_LINES = 5;
 
 /** k3s compares the members' names and peer URLs with its own, and tries again for ever if none matches. */
-export const NO_MEMBERSHIP = /this server is not a member of the etcd cluster/;
+export const NO_MEMBERSHIP = /this server is (?:a )?not a member of the etcd cluster/;
 
 /** The kinds of lines that may hold the cause, with the likeliest first. A line has the first kind that matches. */
 const KINDS: readonly RegExp[] = [
@@ -34,7 +34,7 @@ const KINDS: readonly RegExp[] = [
   // An error of a Kubernetes component or of etcd.
   /^E\d{4} |"level":"error"/,
   // k3s waits, and gives the reason after a colon.
-  /^(?:level=info msg="|INFO\S* )Waiting [^:"]*: /,
+  /^(?:level=info msg="|INFO\S* )(?:Waiting|Polling|Retrying) [^:"]*: /,
   /^(?:level=warn|WARN)/,
   // etcd logs a peer that it cannot reach as a warning.
   /^\{"level":"warn".*"error":/,

@@ -22,10 +22,11 @@ export const CLEAR_RESTART_ANNOTATIONS = { [BASELINE]: null, [BEFORE_RESTART]: n
 export function parseBeforeRestart(text: string | null): NodeBeforeRestart | undefined {
   if (text === null) return undefined;
   try {
-    const { version, target, address, reachesKubelet, taints } = JSON.parse(text) as Record<string, unknown>;
+    const { version, target, failedTrial, address, reachesKubelet, taints } = JSON.parse(text);
     return {
       version: asSafeWord(version),
       target: asSafeWord(target),
+      failedTrial: asSafeWord(failedTrial),
       address: asSafeWord(address),
       reachesKubelet: reachesKubelet === true,
       taints: Array.isArray(taints) ? taints.map(String) : undefined,

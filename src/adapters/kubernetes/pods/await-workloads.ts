@@ -1,11 +1,11 @@
 // Waits until the cluster's workloads are as ready as their baseline says: after a node's change, and at a run's end.
 //
 // A running pod stays ready for some time after a release has broken its network, until its probe has failed often
-// enough. So a new release also gets a *trial* on the first server and the first agent. The node has to start a pod
-// (trial-pod.ts), and then no workload may crash for a minute, after which the workloads are compared again.
+// enough. So a new release also gets a *trial* on the first server and the first agent: no workload may crash for a
+// minute, after which the workloads are compared again.
 
 import { runningTime } from '#adapters/os/running-time.js';
-import { NO_TURN, type Turn } from '#core/operations/step.js';
+import { leavesNodeOut, NO_TURN, type Turn } from '#core/operations/step.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { type Counts, maxCounts } from '#core/state/pods/baseline.js';
 import { isActivePod, type Pod } from '#core/state/pods/workloads.js';
@@ -16,7 +16,6 @@ import { runQuery } from '../kubectl/query.js';
 import type { ClusterStep, StepOptions } from '../options.js';
 import { ownCountsQuery, storeOwnCounts } from './baseline.js';
 import { resumeBaseline, WorkloadWait } from './compare-workloads.js';
-import { startTrialPod } from './trial-pod.js';
 
 type AwaitWorkloads = ClusterStep & { readonly action: 'await-workloads' };
 
@@ -34,7 +33,7 @@ export async function awaitWorkloads(
   step: AwaitWorkloads,
   options: StepOptions,
 ): Promise<StepResult> {
-  const { ifUnready, takenOut } = step;
+  const { ifUnready } = step;
   let own = null as Counts | null;
   let result = await poll(options.stepTimeoutSeconds, options, async () => {
     const stored = await runQuery(servers, ownCountsQuery(node));
@@ -51,7 +50,7 @@ export async function awaitWorkloads(
   // The next run would otherwise take these pods for ones that never worked, and go on.
   if (!isTurnFinished && shortfalls.length > 0)
     await storeOwnCounts(servers, node, maxCounts(own ?? {}, ...shortfalls.map(({ counts }) => counts)));
-  if (own === null || !isTurnFinished || takenOut === 'this') return result;
+  if (own === null || !isTurnFinished || leavesNodeOut(step)) return result;
   const removed = await despiteOutage(options, () => storeOwnCounts(servers, node, null));
   return removed.ok ? result : removed;
 }
@@ -60,23 +59,15 @@ async function awaitTurn(
   servers: Servers,
   node: string,
   own: Counts,
-  { ifUnready, acceptsStranded, takenOut, isRemoval, staysCordoned, turn = NO_TURN }: AwaitWorkloads,
+  step: AwaitWorkloads,
   options: StepOptions,
 ): Promise<StepResult> {
-  const { workloads } = options;
+  const [{ ifUnready, turn = NO_TURN }, { workloads }] = [step, options];
   const triesNode = ifUnready === 'fails' && workloads.beginsTrialOfNode(turn);
   let result = await resumeBaseline(servers, turn, options);
-  if (result.ok && triesNode) result = await startTrialPod(servers, node, options);
   if (!result.ok || (workloads.isEmpty && Object.keys(own).length === 0)) return result;
 
-  const rules = {
-    node,
-    skipsPodsNotAdmitted: acceptsStranded ?? (ifUnready === 'warns' && !isRemoval),
-    skipsRejected: takenOut !== undefined,
-    isRemoval: isRemoval === true,
-    staysCordoned: staysCordoned ?? takenOut === 'this',
-  };
-  const wait = new WorkloadWait(servers, own, rules, turn, options);
+  const wait = new WorkloadWait(servers, own, { ...step, node }, turn, options);
   if (turn.unrepaired.length > 0 && turn.upgradedRole === null) return awaitOnWayBack(wait, turn, options);
   result = await wait.awaitReturn();
   if (!result.ok || ifUnready !== 'fails' || wait.snapshot === null) return result;

@@ -13,9 +13,6 @@ import { patchOrCreate } from '../last-applied-record.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from '../nodes/annotations.js';
 import { annotateNode } from '../nodes/patch-node.js';
 
-/** The longer ago an upgrade stopped, the likelier it is that a failure has another cause. */
-const EXPIRY_DAYS = 14;
-
 /**
  * The node's own counts, or null if it has no unfinished restart. A node without workloads has no such annotation. If
  * it has `BEFORE_RESTART`, its counts are empty, so that `awaitWorkloads` removes that.
@@ -45,25 +42,20 @@ const UPGRADE_BASELINE = query(
   ({ baseline }) => baseline,
 );
 
-/** Null if there is none, or if it has expired or is malformed. */
-export async function readUpgradeBaseline(servers: Servers, now: number): Promise<Known<UpgradeBaseline | null>> {
+/** Null if there is none, or if it is malformed. */
+export async function readUpgradeBaseline(servers: Servers): Promise<Known<UpgradeBaseline | null>> {
   const stored = await runQuery(servers, UPGRADE_BASELINE);
   if (stored.kind === 'unknown') return stored;
   try {
-    const { releases, savedAt, ready, revisions } = JSON.parse(stored.value[0] ?? '');
-    const isCurrent = now - savedAt < EXPIRY_DAYS * 86_400_000;
-    const counts = parseBaseline(JSON.stringify(ready)) ?? {};
-    return known(isCurrent ? { releases: [...releases], ready: counts, revisions: [...revisions] } : null);
+    const { releases, savedAt, ready, revisions, crashed = [] } = JSON.parse(stored.value[0] ?? '');
+    const lists = { releases: [...releases], revisions: [...revisions], crashed: [...crashed] };
+    return known({ ...lists, ready: parseBaseline(JSON.stringify(ready)) ?? {}, savedAt: Number(savedAt) });
   } catch {
     return known(null);
   }
 }
 
 /** Null deletes it. */
-export function storeUpgradeBaseline(
-  servers: Servers,
-  baseline: UpgradeBaseline | null,
-  savedAt: number,
-): Promise<StepResult> {
-  return patchOrCreate(servers, { baseline: baseline && JSON.stringify({ ...baseline, savedAt }) });
+export function storeUpgradeBaseline(servers: Servers, baseline: UpgradeBaseline | null): Promise<StepResult> {
+  return patchOrCreate(servers, { baseline: baseline && JSON.stringify(baseline) });
 }

@@ -30,19 +30,19 @@ const REPLICA_SETS = query(
 /** The ReplicaSets are listed too, because they link a pod to its Deployment. */
 const PODS_AND_NODES = combine({ Pod: podQuery(), ReplicaSet: REPLICA_SETS, Node: NODES });
 
-export async function readPods(servers: Servers): Promise<Known<PodSnapshot>> {
+export async function readPods(servers: Servers, now: number): Promise<Known<PodSnapshot>> {
   const lists = PODS_AND_NODES.parse((await servers.run([PODS_AND_NODES]))[0]);
   if (lists.kind === 'unknown') return lists;
   const { Pod: pods, ReplicaSet: replicaSets, Node: nodes } = lists.value;
-  return known({ pods, replicaSets, nodes });
+  return known({ pods, replicaSets, nodes, now });
 }
 
 /** Null if the pods cannot be listed. `stalled` is the node at which a wait has timed out, or empty. */
 export async function observeDamage(servers: Servers, stalled: string, now: number): Promise<Damage | null> {
-  const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers, now), readPods(servers)]);
+  const [stored, snapshot] = await Promise.all([readUpgradeBaseline(servers), readPods(servers, now)]);
   if (snapshot.kind === 'unknown') return null;
   const baseline = valueOr(stored, null);
-  const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value, now);
+  const shortfalls = findLastingShortfalls(baseline ?? NO_BASELINE, stalled, snapshot.value);
   return { releases: baseline?.releases ?? null, shortfalls };
 }
 
@@ -50,12 +50,14 @@ export async function observeDamage(servers: Servers, stalled: string, now: numb
 export async function resumeBaseline(servers: Servers, turn: Turn, options: StepOptions): Promise<StepResult> {
   if (!options.workloads.mayResume(turn)) return OK;
   return despiteOutage(options, async () => {
-    const stored = await readUpgradeBaseline(servers, options.clock());
+    const stored = await readUpgradeBaseline(servers);
     if (stored.kind === 'unknown') return failed(`Could not read the ConfigMap kube-system/fleet-role: ${stored.why}`);
     options.workloads.resume(stored.value, turn);
     return OK;
   });
 }
+
+type Rules = Omit<Comparison, keyof PodSnapshot>;
 
 /** One wait for the workloads. `own` are the counts of those that have to return. */
 export class WorkloadWait {
@@ -66,17 +68,11 @@ export class WorkloadWait {
   readonly #excused = new Map<string, string>();
   readonly #servers: Servers;
   readonly #own: Counts;
-  readonly #rules: Omit<Comparison, keyof PodSnapshot>;
+  readonly #rules: Rules;
   readonly #turn: Turn;
   readonly #options: StepOptions;
 
-  constructor(
-    servers: Servers,
-    own: Counts,
-    rules: Omit<Comparison, keyof PodSnapshot>,
-    turn: Turn,
-    options: StepOptions,
-  ) {
+  constructor(servers: Servers, own: Counts, rules: Rules, turn: Turn, options: StepOptions) {
     this.#servers = servers;
     this.#own = own;
     this.#rules = rules;
@@ -86,9 +82,9 @@ export class WorkloadWait {
 
   /** Compares once. A workload in a crash loop always fails the check, and another does unless it is tolerated. */
   async check(isTolerated: (workload: string) => boolean): Promise<StepResult> {
-    const { workloads, progress } = this.#options;
+    const { workloads, progress, clock } = this.#options;
     this.#shortfalls = null;
-    const read = await readPods(this.#servers);
+    const read = await readPods(this.#servers, clock());
     if (read.kind === 'unknown') return failed(`Could not list the pods: ${read.why}`);
     this.snapshot = read.value;
     const comparison = { ...read.value, ...this.#rules, unrepaired: this.#turn.unrepaired };
@@ -119,8 +115,8 @@ export class WorkloadWait {
     };
     let result = await poll(options.stepTimeoutSeconds, options, check);
     const shortfalls = (!result.ok && result.shortfalls) || [];
-    // A workload that began to fail while the run waited for another has not had all its time yet.
-    const owed = shortfalls.map(({ workload }) => delays.get(workload) ?? 0);
+    // A workload that began to fail later, or that runs again after a crash, has not had all its time yet.
+    const owed = shortfalls.map(({ workload, recoversIn }) => Math.max(delays.get(workload) ?? 0, recoversIn));
     if (owed.length > 0 && !owed.includes(0) && (await poll(Math.max(...owed), options, check)).ok) result = OK;
     if (!result.ok && shortfalls.length > 0 && shortfalls.every(({ mayDependOnAbsentNode }) => mayDependOnAbsentNode)) {
       for (const { workload, text } of shortfalls) this.#excused.set(workload, text);

@@ -17,7 +17,7 @@ const RESOURCES: ReadonlyMap<string, string> = new Map([
   ['Node', 'nodes'],
 ]);
 
-/** Operators whose work ends, such as Tekton and Argo Workflows, report that with a completion time or a phase. */
+/** Operators whose work ends, such as Tekton, Argo Workflows and Velero, report that with a time or a phase. */
 const FIELDS = {
   ...NAME_FIELDS,
   deleted: '.metadata.deletionTimestamp',
@@ -28,6 +28,7 @@ const FIELDS = {
   daemons: '.status.desiredNumberScheduled',
   completed: '.status.completionTime',
   finished: '.status.finishedAt',
+  ended: '.status.completionTimestamp',
   phase: '.status.phase',
 };
 
@@ -44,7 +45,7 @@ function desiredReplicasQuery(kind: string): Query<DesiredReplicas & NamespacedN
     daemons: parseCount(cells.daemons),
     isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
     ready: hasStatus(cells) ? Number(cells.ready) : null,
-    isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
+    isOver: Boolean(cells.deleted || cells.completed || cells.finished || cells.ended) || cells.phase === 'Succeeded',
   }));
 }
 

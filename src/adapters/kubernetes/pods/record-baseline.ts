@@ -22,21 +22,21 @@ export async function recordBaseline(
   turn: Turn = NO_TURN,
 ): Promise<StepResult> {
   const { workloads, clock } = options;
-  const storedBefore = JSON.stringify(workloads.stored);
   const wait = new WorkloadWait(servers, {}, { node: '' }, turn, options);
   let compared = await resumeBaseline(servers, turn, options);
-  if (compared.ok && turn !== NO_TURN && !turn.isOverridden && !workloads.isEmpty) compared = await wait.awaitReturn();
+  const compares = turn !== NO_TURN && (turn.release !== '' || !turn.isOverridden);
+  if (compared.ok && compares && !workloads.isEmpty) compared = await wait.awaitReturn();
   if (!compared.ok) return compared;
 
   const recorded = await despiteOutage(options, async () => {
-    const snapshot = wait.snapshot ? known(wait.snapshot) : await readPods(servers);
+    const snapshot = wait.snapshot ? known(wait.snapshot) : await readPods(servers, clock());
     if (snapshot.kind === 'unknown') return failed(snapshot.why);
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(await runQuery(servers, runnerQuery(options.runnerSelector)), []);
-    const own = workloads.extend(snapshot.value, { node, runners, now: clock() }, turn);
+    const own = workloads.extend(snapshot.value, { node, runners }, turn);
     // A failure on the way back is due to the release that is given up.
-    const needsSaving = turn.release !== '' && !turn.isDowngrade && JSON.stringify(workloads.stored) !== storedBefore;
-    const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored, clock()) : OK;
+    const needsSaving = turn.release !== '' && !turn.isDowngrade;
+    const saved = needsSaving ? await storeUpgradeBaseline(servers, workloads.stored) : OK;
     // A second drain finds some pods already evicted, so it lowers no count.
     const counts = maxCounts(snapshot.value.nodes.find(({ name }) => name === node)?.ownCounts ?? {}, own);
     return saved.ok && Object.keys(counts).length > 0 ? storeOwnCounts(servers, node, counts) : saved;

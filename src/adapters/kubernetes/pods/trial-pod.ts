@@ -9,7 +9,6 @@ import { randomUUID } from 'node:crypto';
 import { oneLine } from '#adapters/hosts/remote/output.js';
 import { runningTime } from '#adapters/os/running-time.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
-import { valueOr } from '#core/state/observed/known.js';
 import { isActivePod, SYSTEM_NAMESPACE } from '#core/state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
 import { create } from '../kubectl/kubectl.js';
@@ -21,37 +20,51 @@ import { podQuery } from './workloads.js';
 
 const LABEL = 'fleet-role/trial';
 const IN_NAMESPACE = `--namespace=${SYSTEM_NAMESPACE}`;
-/** Without a pod or a word from the kubelet by then, admission has probably rejected the pod. */
-const SILENCE_SECONDS = 60;
+/** A webhook whose pod has just been evicted rejects every pod for a while. The Job's controller tries again. */
+const ADMISSION_SECONDS = 60;
 
-/** Fails only if the kubelet has reported that it cannot create the pod's sandbox. */
+/** Passes once the pod has its sandbox, or if admission is seen to reject the pod or its Job. */
 export async function startTrialPod(servers: Servers, node: string, options: StepOptions): Promise<StepResult> {
+  const { stepTimeoutSeconds, workloads } = options;
   const id = randomUUID();
-  const [created] = await servers.run([create(buildJob(id, node, options.stepTimeoutSeconds + SILENCE_SECONDS))]);
-  if (created?.kind !== 'ok') return OK;
-  const silenceEndsAt = runningTime(options) + Math.min(SILENCE_SECONDS, options.stepTimeoutSeconds) * 1000;
-  let error = '';
-  const result = await poll(options.stepTimeoutSeconds, options, async () => {
-    const [pod] = valueOr(await runQuery(servers, podQuery(`--selector=${LABEL}=${id}`)), []);
-    if (pod && (!isActivePod(pod) || !['', 'ContainerCreating'].includes(pod.waitingReason))) return OK;
-    if (pod) error = (await readSandboxError(servers, pod.uid)) || error;
-    if (error === '' && runningTime(options) >= silenceEndsAt) return OK;
+  const name = `fleet-role-trial-${id.slice(0, 8)}`;
+  const patience = workloads.wasTrialRejected ? 0 : Math.min(ADMISSION_SECONDS, stepTimeoutSeconds);
+  const patienceEndsAt = runningTime(options) + patience * 1000;
+  let [hasJob, rejection] = [false, ''];
+  const result = await poll(stepTimeoutSeconds, options, async () => {
+    const [created] = hasJob ? [] : await servers.run([create(buildJob(name, id, node, stepTimeoutSeconds + 60))]);
+    hasJob = created === undefined || created.kind === 'ok' || created.why.includes('(AlreadyExists)');
+    const pods = await runQuery(servers, podQuery(`--selector=${LABEL}=${id}`));
+    rejection = '';
+    if (pods.kind === 'unknown') return failed(`Could not list the pods: ${pods.why}`);
+    const pod = pods.value.find(isActivePod) ?? pods.value[0];
+    if (pod && isActivePod(pod) && !['', 'ContainerCreating'].includes(pod.waitingReason)) return OK;
+    if (!hasJob && created?.kind === 'refused') rejection = created.why;
+    else if (!pod) rejection = await readWarning(servers, `involvedObject.name=${name},reason=FailedCreate`);
+    if (rejection !== '' && runningTime(options) >= patienceEndsAt) return OK;
+
     options.progress(`Waiting for ${node} to start a pod.`);
-    return failed(`${node} cannot start a pod on its new release. The kubelet reports: ${error}`);
+    // A network plugin may take minutes to give up, and the kubelet has no event until then.
+    const report = pod && ((await readWarning(servers, `involvedObject.uid=${pod.uid}`)) || pod.waitingReason);
+    if (!report) return failed(`${node} has not begun to start a pod on its new release`);
+    const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
+    return { ok: false, reason, failsTrial: true };
   });
   await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
-  return result;
+  if (!result.ok || rejection === '' || workloads.wasTrialRejected) return result;
+  workloads.wasTrialRejected = true;
+  return { ok: true, rejection };
 }
 
 /** Empty if there is none. A network plugin's error can have several lines, so the output is not parsed as a table. */
-async function readSandboxError(servers: Servers, uid: string): Promise<string> {
-  const selector = `--field-selector=involvedObject.uid=${uid},reason=FailedCreatePodSandBox`;
+async function readWarning(servers: Servers, subject: string): Promise<string> {
+  const selector = `--field-selector=${subject},type=Warning`;
   const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, table(['.message'])] }]);
   return events?.kind === 'ok' ? oneLine(events.text.split('\n', 1).join()) : '';
 }
 
 /** The pod meets the Pod Security Standard `restricted`. */
-function buildJob(id: string, nodeName: string, activeDeadlineSeconds: number): object {
+function buildJob(name: string, id: string, nodeName: string, activeDeadlineSeconds: number): object {
   const labels = { [LABEL]: id };
   const securityContext = {
     runAsNonRoot: true,
@@ -70,12 +83,7 @@ function buildJob(id: string, nodeName: string, activeDeadlineSeconds: number): 
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    metadata: { name: `fleet-role-trial-${id.slice(0, 8)}`, namespace: SYSTEM_NAMESPACE, labels },
-    spec: {
-      activeDeadlineSeconds,
-      backoffLimit: 0,
-      ttlSecondsAfterFinished: 0,
-      template: { metadata: { labels }, spec },
-    },
+    metadata: { name, namespace: SYSTEM_NAMESPACE, labels },
+    spec: { activeDeadlineSeconds, ttlSecondsAfterFinished: 0, template: { metadata: { labels }, spec } },
   };
 }

@@ -53,8 +53,7 @@ function planWaitBeforeRemoval({ state: { intent } }: Facts, host: HostFacts): H
   const wait = {
     action: 'await-workloads',
     ifUnready: mustFinish ? 'warns' : 'fails',
-    takenOut: 'this',
-    isRemoval: true,
+    nodeOutcome: 'removed',
   } as const;
   const acceptsStranded = ignoresCheck(intent, 'pod-placement') || ignoresCheck(intent, 'local-volumes');
   return proceed([step(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);

@@ -1,5 +1,6 @@
 import { assertNever } from '#core/messages/errors.js';
 import type { Step } from '#core/operations/step.js';
+import { leavesNodeOut } from '#core/operations/step.js';
 import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -114,7 +115,7 @@ function predictEffect(facts: Facts, host: HostFacts, step: Step): Effect {
       return onNode({ beforeRestart: step.before });
     case 'await-workloads':
       // A node that is taken out keeps its baseline until it returns.
-      if (host.node === null || step.takenOut === 'this') return {};
+      if (host.node === null || leavesNodeOut(step)) return {};
       return onNode({ hasBaseline: false, beforeRestart: undefined });
     case 'sync-taints': {
       const current = listTaints(host.node);

@@ -14,7 +14,7 @@ import { findAbsence } from '#core/state/lost-hosts/absence.js';
 import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
 import { ignoresCheck } from '#core/state/restart/overridable-checks.js';
-import { runsVersion, upgradesOnApply } from '#core/state/upgrade/progress.js';
+import { isHeldBack, runsVersion, upgradesOnApply } from '#core/state/upgrade/progress.js';
 import { namesOf } from '#core/text/lists.js';
 import { quoteWords } from '#core/text/quoting.js';
 import { requireNoServerOut } from '../rules/drain.js';
@@ -47,7 +47,7 @@ export function checkBeforeRestart(facts: Facts, host: HostFacts): readonly Refu
   const others = outOfService.filter((other) => other !== host);
   const unhealthy = outOfService.includes(host) ? checkHealth(facts, others) : checkHostsOutOfService(facts);
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
-  const cordons = host.isInService && !host.isCordonedByUs ? checkNoCordonLeft(others) : [];
+  const cordons = host.isInService && !host.isCordonedByUs ? checkNoCordonLeft(facts, others) : [];
   const refusals = [...checkRestartable(facts, host), ...unhealthy, ...cordons];
   return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
@@ -120,8 +120,8 @@ export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): read
  * Refuses if a working node still has fleet-role's cordon. That happens if an apply ran while a restart or an upgrade
  * was interrupted, and was killed during its drain.
  */
-export function checkNoCordonLeft(hosts: readonly HostFacts[]): readonly Refusal[] {
-  const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
+export function checkNoCordonLeft(facts: Facts, hosts = facts.hosts): readonly Refusal[] {
+  const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService && !isHeldBack(facts, host));
   return cordoned.length === 0 ? [] : [refuseUntilApplied(namesOf(cordoned))];
 }
 

@@ -88,7 +88,7 @@ function describeShutdownRisks({ hosts: [host], tolerance }: TakeOutGoal, { impa
 }
 
 function describeRemainingCordon({ hosts: [host], node }: TakeOutGoal, { steps }: ClusterPlan): readonly string[] {
-  if (!steps.some((step) => 'staysCordoned' in step)) return [];
+  if (!steps.some((step) => 'nodeOutcome' in step && step.nodeOutcome === 'stays-cordoned')) return [];
   const command = quoteWords('kubectl', 'uncordon', node);
   return [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${command}.`];
 }

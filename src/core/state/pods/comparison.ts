@@ -1,15 +1,16 @@
 import type { Shortfall } from '#core/operations/shortfall.js';
+import type { WaitRules } from '#core/operations/step.js';
+import { leavesNodeOut } from '#core/operations/step.js';
 import { type Known, known } from '../observed/known.js';
 import {
   type Baseline,
-  CRASH_LOOP_SECONDS,
   type Expectation,
   isAsleep,
   isStranded,
   listExpectations,
-  NO_BASELINE,
   type PodSnapshot,
 } from './baseline.js';
+import { CRASH_LOOP_SECONDS, secondsToRecover } from './health.js';
 import { asReadyAndUncordoned, Placement, whyNotPlaceable } from './scheduling.js';
 import { describeUnready, isActivePod, isEvictable, type Pod, SYSTEM_NAMESPACE } from './workloads.js';
 
@@ -22,17 +23,9 @@ import { describeUnready, isActivePod, isEvictable, type Pod, SYSTEM_NAMESPACE }
 // owner just redeployed that controller with a broken image, the upgrade would go on.
 
 /** The cluster while its workloads are compared. */
-export interface Comparison extends PodSnapshot {
+export interface Comparison extends PodSnapshot, Partial<WaitRules> {
   /** The node in progress. Empty outside a node's turn. */
   readonly node: string;
-  /** Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or no node can run it. */
-  readonly skipsPodsNotAdmitted?: boolean;
-  /** Whether to disregard every pod that the scheduler has rejected, because a node that it may need is taken out. */
-  readonly skipsRejected?: boolean;
-  /** The node will not return. Unless `skipsPodsNotAdmitted`, each own workload needs one ready pod all the same. */
-  readonly isRemoval?: boolean;
-  /** Whether the node is still cordoned when the wait ends, because it is taken out or has another client's cordon. */
-  readonly staysCordoned?: boolean;
   /** The nodes whose pods may fail until the run has replaced their release. */
   readonly unrepaired?: readonly string[];
 }
@@ -51,7 +44,7 @@ export interface DesiredReplicas {
   readonly isOver: boolean;
 }
 
-const countReady = (pods: readonly Pod[]): number => pods.filter(({ ready }) => ready).length;
+const countReady = (pods: Expectation['pods']): number => pods.filter(({ health }) => health === 'works').length;
 const isRejected = (pod: Pod): boolean => isEvictable(pod) && pod.node === '' && pod.schedulingError !== '';
 
 /**
@@ -69,7 +62,7 @@ type Doubt = readonly [Expectation, Known<DesiredReplicas | null>];
 export function findShortfalls(doubts: readonly Doubt[], comparison: Comparison): readonly Shortfall[] {
   const mayDepend = createDependencyTest(doubts, comparison);
   const failures = doubts.flatMap(([expected, demand]) => {
-    const pods = expected.pods.filter((pod) => !pod.ready && !isExcused(pod, expected, comparison));
+    const pods = expected.pods.filter((pod) => pod.health !== 'works' && !isExcused(pod, expected, comparison));
     const detail = describeShortfall([expected, demand], pods, comparison);
     const mayDependOnAbsentNode = pods.length > 0 && pods.every(mayDepend);
     if (detail === null || (mayDependOnAbsentNode && !expected.isOwn)) return [];
@@ -78,15 +71,18 @@ export function findShortfalls(doubts: readonly Doubt[], comparison: Comparison)
   return [...Map.groupBy(failures, ({ workload }) => workload)].map(([workload, all]): Shortfall => {
     const pods = [...new Set(all.flatMap((each) => each.pods))];
     const nodes = [...new Set(pods.map(({ node }) => node))];
-    const created = pods.filter(({ waitingReason }) => waitingReason !== 'ContainerCreating');
+    const failed = pods.filter(({ ready, waitingReason }) => !ready && waitingReason !== 'ContainerCreating');
+    const loops = pods.some(({ health }) => health === 'loops');
+    const recovery = Math.max(0, ...pods.map((pod) => (pod.ready ? secondsToRecover(pod, comparison.now) : Infinity)));
     const detail = all[0]?.isPartial && nodes.length > 1 ? `not ready on ${nodes.length} nodes` : all[0]?.detail;
     return {
       workload,
       text: `${workload} (${[detail, ...pods.slice(0, 1).map(describeUnready)].join(': ')})`,
       counts: Object.fromEntries(all.map(({ key, before }) => [key, before])),
       nodes,
-      isCrashing: pods.some(({ waitingReason }) => waitingReason === 'CrashLoopBackOff'),
-      failedAt: Math.min(...created.map(({ readyChangedAt }) => readyChangedAt).filter(Number.isFinite)),
+      isCrashing: pods.some(({ health }) => health !== 'unready'),
+      recoversIn: recovery < 2 * CRASH_LOOP_SECONDS ? recovery : 0,
+      failedAt: loops ? 0 : Math.min(...failed.map(({ readyChangedAt }) => readyChangedAt).filter(Number.isFinite)),
       mayDependOnAbsentNode: all.every((each) => each.mayDependOnAbsentNode),
     };
   });
@@ -98,8 +94,9 @@ function describeShortfall([expected, demand]: Doubt, awaited: readonly Pod[], c
   const { before, pods, isOwn } = expected;
   const excused = pods.length - countReady(pods) - awaited.length;
   const wanted = countWantedPods(expected, demand.value, comparison);
-  const least =
-    isOwn && comparison.isRemoval && !comparison.skipsPodsNotAdmitted && !expected.isPartial ? Math.min(wanted, 1) : 0;
+  // A node that is removed never takes its pods back, so each of its workloads needs one elsewhere.
+  const { nodeOutcome, acceptsStranded } = comparison;
+  const least = isOwn && nodeOutcome === 'removed' && !acceptsStranded && !expected.isPartial ? Math.min(wanted, 1) : 0;
   const needed = Math.max(least, Math.min(before, wanted - excused));
   if (isOwn && needed > 0 && demand.value?.isEditPending) return 'its rollout has not begun';
   const ready = Math.min(countReady(pods), demand.value?.ready ?? Number.POSITIVE_INFINITY);
@@ -118,7 +115,8 @@ function countWantedPods(
     if (isPartial) return pods.length;
     // An operator that declares no number presumably wants its evicted pods back. But one that ties a pod to the node,
     // as Longhorn does with its instance manager, creates none while the node is cordoned.
-    return demand.replicas ?? (isOwn && !comparison.staysCordoned ? Math.max(before, pods.length) : pods.length);
+    const returns = isOwn && (comparison.nodeOutcome ?? 'returns') === 'returns';
+    return demand.replicas ?? (returns ? Math.max(before, pods.length) : pods.length);
   }
   // A DaemonSet may no longer select a node that has changed its role, so only its total shows a missing pod.
   const existing = comparison.pods.filter(
@@ -130,29 +128,30 @@ function countWantedPods(
 
 /** Whether the run need not wait for this unready pod. */
 function isExcused(pod: Pod, { isOwn }: Expectation, comparison: Comparison): boolean {
-  const { node, nodes, pods, skipsPodsNotAdmitted, skipsRejected, unrepaired } = comparison;
+  const { node, nodes, pods, acceptsStranded, isOtherTakenOut, unrepaired } = comparison;
   if (isStranded(pod, nodes, node) || unrepaired?.includes(pod.node)) return true;
   if (!isOwn && pod.node !== '') return !nodes.some((each) => each.name === pod.node && !isAsleep(each, node));
   if (!isRejected(pod)) return false;
-  if (skipsRejected || !isOwn) return true;
+  if (!isOwn || leavesNodeOut(comparison) || isOtherTakenOut) return true;
   // The replacement of a pod on a sleeping node may fit only that node, as with one replica for each node.
   const asleep = nodes.filter((each) => isAsleep(each, node));
   const fits = (among: typeof nodes): boolean =>
     new Placement(among.map(asReadyAndUncordoned), pods.filter(isActivePod), []).admits(pod);
   if (fits(asleep) && !fits(nodes.filter((each) => !asleep.includes(each)))) return true;
   const own = nodes.find(({ name }) => name === node);
-  return skipsPodsNotAdmitted === true && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null;
+  return acceptsStranded === true && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null;
 }
 
 /**
  * An application fails while its database is on a sleeping laptop, or fits only a cordoned node. Nothing shows such a
  * dependency. A laptop may sleep for days, so it excuses only the pods in the namespace of the workload that it holds.
  */
-function createDependencyTest(doubts: readonly Doubt[], { node, nodes, isRemoval }: Comparison): (pod: Pod) => boolean {
+function createDependencyTest(doubts: readonly Doubt[], comparison: Comparison): (pod: Pod) => boolean {
+  const { node, nodes, nodeOutcome } = comparison;
   const asleep = nodes.flatMap((each) => (isAsleep(each, node) ? each.name : []));
   const down = doubts.flatMap(([{ pods }]) => (countReady(pods) === 0 ? pods : []));
   const waitsForCordon =
-    !isRemoval && down.some(isRejected) && nodes.some(({ ready, unschedulable }) => ready && unschedulable);
+    nodeOutcome !== 'removed' && down.some(isRejected) && nodes.some((each) => each.ready && each.unschedulable);
   const waitingForLaptop = down.filter((pod) =>
     isRejected(pod) ? asleep.length > 0 : pod.claims.length > 0 && asleep.includes(pod.node),
   );
@@ -171,15 +170,14 @@ export function findLastingShortfalls(
   baseline: Baseline,
   stalled: string,
   snapshot: PodSnapshot,
-  now: number,
 ): readonly Shortfall[] {
   const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
-  const awaited = listExpectations({ ...NO_BASELINE, ready }, {}, stalled, snapshot);
+  const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, stalled, snapshot);
   const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
   const doubts = expected.filter(isInDoubt).map((each): Doubt => [each, known(null)]);
-  const hasLasted = ({ workload, isCrashing, failedAt }: Shortfall): boolean => {
+  const hasLasted = ({ workload, failedAt }: Shortfall): boolean => {
     if (awaited.some((each) => each.workload === workload) && Number.isFinite(failedAt)) return true;
-    return isCrashing || now - failedAt > CRASH_LOOP_SECONDS * 1000;
+    return snapshot.now - failedAt > CRASH_LOOP_SECONDS * 1000;
   };
   return findShortfalls(doubts, { ...snapshot, node: '' }).filter(hasLasted);
 }

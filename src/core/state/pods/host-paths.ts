@@ -21,8 +21,8 @@ const SYSTEM_PATHS = [
   /^\/(?:etc|var\/lib)\/(?:kubelet|kubernetes|cni|calico|containerd|docker|systemd|iscsi|udev)(?:\/|$)/,
   /^\/(?:etc\/(?:rancher|ssl|pki)|(?:etc|usr\/local\/share)\/ca-certificates|var\/lib\/rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
   /^\/etc\/(?:localtime|timezone|machine-id|\w+-release|hosts|hostname|resolv\.conf|passwd|group)$/,
-  // A socket that its pod has not declared as one, and the sockets and logs of each Ceph daemon of Rook
-  /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$/,
+  // A socket that its pod has not declared as one, and the sockets and logs of Ceph's daemons and CSI controllers
+  /\.sock$|\/rook\/(?:exporter|[^/]+\/(?:log|crash))$|\.csi\.ceph\.com(?:-ctrlplugin|\/log\/controller-plugin)$/,
 ];
 
 export function mayHoldData(path: string): boolean {

@@ -23,6 +23,8 @@ export interface UpgradeBaseline extends Baseline {
 
 /** What a run remembers of the workloads between its steps. */
 export class WorkloadWatch {
+  /** Admission has rejected the pod of a trial, and the run has said so. */
+  wasTrialRejected = false;
   #baseline = NO_BASELINE;
   /** The releases that were installed since the baseline. Null until the run has decided on a stored one. */
   #releases: readonly string[] | null = null;
@@ -41,7 +43,7 @@ export class WorkloadWatch {
   }
 
   get stored(): UpgradeBaseline {
-    return { releases: this.#releases ?? [], ...this.#baseline };
+    return { ...this.#baseline, releases: this.#releases ?? [] };
   }
 
   /** Whether `resume` has yet to be given the stored baseline. An override accepts the workloads as they are now. */
@@ -58,7 +60,7 @@ export class WorkloadWatch {
     if (stored === null || !stored.releases.some((each) => releases.includes(each))) return;
     if (!stored.releases.includes(release) && releases.length === 1 && unrepaired.length === 0) return;
     this.#releases = stored.releases;
-    this.#baseline = { ready: maxCounts(stored.ready, this.#baseline.ready), revisions: stored.revisions };
+    this.#baseline = { ...stored, ready: maxCounts(stored.ready, this.#baseline.ready) };
   }
 
   /** Adds what works before a node's drain, and returns the counts of that node's own workloads. */
@@ -75,9 +77,8 @@ export class WorkloadWatch {
     const isRepairing =
       turn.unrepaired.length > 0 ||
       this.#releases?.some((each) => each !== turn.release && turn.outgoingReleases.includes(each));
-    return listExpectations(isRepairing ? NO_BASELINE : this.#baseline, own, comparison.node, comparison).filter(
-      isInDoubt,
-    );
+    const baseline = isRepairing ? { ...this.#baseline, ready: {} } : this.#baseline;
+    return listExpectations(baseline, own, comparison.node, comparison).filter(isInDoubt);
   }
 
   /** The run goes on without these workloads. The later nodes do not wait for them again, but the run's end does. */

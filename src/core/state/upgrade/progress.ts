@@ -186,6 +186,30 @@ export function runsOtherVersion(host: HostFacts): boolean {
   return runsOlderVersion(host) || runsNewerVersion(host);
 }
 
+/** Whether the node runs a later release than before its unfinished restart. */
+export function hasNewRelease(facts: Facts, host: HostFacts): boolean {
+  return isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
+}
+
+/** Whether the node has to start a pod before it takes others. An abandoned upgrade leaves only its halted release. */
+export function needsTrial(facts: Facts, host: HostFacts): boolean {
+  const isNew = hasNewRelease(facts, host);
+  if (host.isCordonedByUs) return isNew || isAmong(host.nodeVersion, facts.members.record?.haltedUpgrade);
+  // The override lifts no cordon. If the trial is mistaken, the operator has to do that too.
+  return isNew && (host.wasStarted || !ignoresCheck(facts.state.intent, 'workloads'));
+}
+
+export function hasFailedTrial(host: HostFacts): boolean {
+  return host.isInService && !host.isTakenOut && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
+}
+
+/** The node has not proved itself on a release, and stays as it is until an upgrade tries that again or replaces it. */
+export function isHeldBack(facts: Facts, host: HostFacts): boolean {
+  if (host.wasStarted || !runsVersion(host, host.node?.beforeRestart?.target ?? '')) return false;
+  const { active, target } = currentMaintenance(facts) ?? {};
+  return runsOtherVersion(host) || (active?.host === host.name && isAmong(host.nodeVersion, target));
+}
+
 /** Undefined outside a restart or an upgrade. Without a `host`, it describes the end of the one that is on record. */
 export function describeTurn(facts: Facts, host?: HostFacts): Turn | undefined {
   const { intent } = facts.state;
@@ -200,12 +224,11 @@ export function describeTurn(facts: Facts, host?: HostFacts): Turn | undefined {
   ];
   const isGivenUp = (each: HostFacts): boolean =>
     runsNewerVersion(each) || (runsOlderVersion(each) && isHalted(facts, each.nodeVersion));
-  const isUpgraded = host && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
   const target = host ? targetVersionOf(host) : listReleases(record?.target).at(-1);
   return {
     finished: nodesOf(facts.hosts.filter(({ name }) => finished.has(name))),
     unrepaired: nodesOf(working.filter((each) => pending.has(each.name) && !each.isTakenOut && isGivenUp(each))),
-    upgradedRole: isUpgraded ? host.host.role : null,
+    upgradedRole: host && hasNewRelease(facts, host) ? host.host.role : null,
     release: (upgrades && target) || '',
     isDowngrade: host !== undefined && runsNewerVersion(host),
     releases: releasesOf(working),

@@ -2,6 +2,7 @@
 
 import { findLikeliestLine } from '#adapters/hosts/probes/logs.js';
 import type { Note } from '#core/operations/refusal.js';
+import { leavesNodeOut } from '#core/operations/step.js';
 import { expectsRunningService } from '#core/operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '#core/plan/notes/after-failure.js';
 import { leftoverKeysNotes } from '#core/plan/notes/former-servers.js';
@@ -104,7 +105,7 @@ function listExpectedTaints({ view, steps, taintsAtDrain }: ClusterRun): Readonl
   const expected = new Map<HostFacts, readonly string[]>();
   for (const [name, own] of Map.groupBy(steps.started, ({ host }) => host)) {
     const [before, host] = [start.host(name), end.host(name)];
-    const isReturned = own.some((step) => step.action === 'await-workloads' && step.takenOut !== 'this');
+    const isReturned = own.some((step) => step.action === 'await-workloads' && !leavesNodeOut(step));
     if (!isReturned || !before?.node || host === undefined) continue;
     const added = own.flatMap((step) => (step.action === 'sync-taints' ? step.add : []));
     expected.set(host, [...listTaintsBefore(start, before), ...(taintsAtDrain.get(name) ?? []), ...added]);

@@ -10,6 +10,7 @@ import type { Facts } from '#core/state/facts.js';
 import { listObjects } from '#core/state/pods/workloads.js';
 import { ignoresCheck } from '#core/state/restart/overridable-checks.js';
 import { formatList } from '#core/text/lists.js';
+import { sentence } from '#core/text/sentences.js';
 import type { StepContext } from './step-context.js';
 
 type Failure = StepResult & { readonly ok: false };
@@ -46,4 +47,9 @@ export function describeUnready({ reason, shortfalls }: Failure, hosts: readonly
 export function describeExcused(workloads: readonly string[], host: string): Note {
   const message = `These workloads are not ready, possibly because they need a pod whose node is asleep or cordoned: ${listObjects(workloads)}. Check them once that node is back.`;
   return { code: 'workloads-not-ready', message, hosts: [host] };
+}
+
+export function describeRejectedTrial(why: string): Note {
+  const message = `Admission rejected the pod that tests a node's new release, so nodes took pods without that test: ${sentence(why)} Exempt the label fleet-role/trial in kube-system from that policy.`;
+  return { code: 'trial-rejected', message, hosts: [] };
 }

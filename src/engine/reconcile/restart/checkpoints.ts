@@ -47,7 +47,7 @@ export async function withCheckpoints(
   const isLate = expectsRunningService(step);
   // A rollback waits for workloads too, but has halted the release by then, and may have deleted this record.
   const isOwnTurn = record.active.host === host.name && context.facts.state.intent.revertsUpgrade === undefined;
-  const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && isOwnTurn;
+  const awaitsWorkloads = step.action === 'await-workloads' && result.hasTimedOut && !result.failsTrial && isOwnTurn;
   if (isLate || awaitsWorkloads)
     await storeMaintenance({ ...record, active: { ...record.active, isLate, awaitsWorkloads } }, host, context);
   return result;

@@ -44,7 +44,7 @@ async function endMaintenance(
 ): Promise<StepResult> {
   const { facts, clients } = context;
   const turn = describeTurn(facts);
-  if (halts === undefined && turn !== undefined && !turn.isOverridden) {
+  if (halts === undefined && turn !== undefined && (turn.release !== '' || !turn.isOverridden)) {
     const compared = await clients.cluster.awaitBaseline(facts.members.apiServers, turn);
     if (!compared.ok) return failForWorkloads(compared, context);
   }

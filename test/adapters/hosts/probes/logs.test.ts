@@ -45,6 +45,8 @@ describe('among routine errors', () => {
 
   test.each([
     ['info', 'Failed to test etcd connection: this server is not a member of the etcd cluster'],
+    ['info', 'Polling for API server readiness: GET /readyz failed: unknown'],
+    ['info', 'Retrying etcd cluster join: etcdserver: unhealthy cluster'],
     ['info', 'Waiting to retrieve agent configuration; server is not ready: Node password rejected'],
     ['warning', 'critical configuration mismatched: cluster-cidr'],
     ['error', 'Shutdown request received: failed to validate token: CA cert validation failed'],
@@ -67,10 +69,15 @@ describe('among routine errors', () => {
     expect(findLikeliestLine(relevantLines(log, { isK3sLog: true }))).toBe(line);
   });
 
-  test('what a server keeps trying outranks its 503 and an ordinary stop', () => {
-    const cause = logged('info', 'Failed to test etcd connection: this server is not a member of the etcd cluster');
+  // The second wording is that of k3s v1.30.3, and its typing error lasted until v1.35.3.
+  test.each([
+    'Failed to test etcd connection: this server is not a member of the etcd cluster',
+    'Failed to test data store connection: this server is a not a member of the etcd cluster',
+  ])('a lost membership outranks other errors and an ordinary stop: %s', (text) => {
     const stops = [logged('debug', 'Signal received: terminated'), logged('info', 'Shutdown request received')];
-    const log = [cause, ...stops, ...routine(10)].join('\n');
+    const log = [logged('info', text), logged('error', 'Failed to connect to proxy'), ...stops, ...routine(10)].join(
+      '\n',
+    );
     expect(findLikeliestLine(relevantLines(log, { isK3sLog: true }))).toContain('not a member');
   });
 

@@ -55,12 +55,12 @@ it('waits for the evicted pods that fit another node, and for the others at the 
   putPod(cluster, 'web-1', { status: READY });
   cluster.put('replicasets.apps', { metadata: { name: 'web', namespace: 'apps' }, spec: { replicas: 1 } });
   for (const action of ['drain', 'take-out']) await execute(action);
-  const wait = (takenOut?: string) => execute('await-workloads', { ifUnready: 'warns', takenOut });
+  const wait = (nodeOutcome = 'returns') => execute('await-workloads', { ifUnready: 'warns', nodeOutcome });
   putPod(cluster, 'web-2', { spec: { nodeName: 'n1' } });
-  expect(await wait('this')).toMatchObject({ hasTimedOut: true });
+  expect(await wait('taken-out')).toMatchObject({ hasTimedOut: true });
   const conditions = [{ type: 'PodScheduled', message: '1 node(s) were unschedulable' }];
   putPod(cluster, 'web-2', { spec: { nodeName: '' }, status: { phase: 'Pending', conditions } });
-  expect(await wait('this')).toEqual(OK);
+  expect(await wait('taken-out')).toEqual(OK);
   expect((await observe()).takenOut).toBeDefined();
   expect(await wait()).toMatchObject({ hasTimedOut: true });
 });

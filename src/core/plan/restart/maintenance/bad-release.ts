@@ -7,17 +7,20 @@
 import { withIgnoredChecks } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
-import { MANUAL, quoteCommands } from '#core/operations/remedy.js';
+import { APPLY, MANUAL, quoteCommands } from '#core/operations/remedy.js';
 import { type CheckResult, createResultBuilder } from '#core/preflight/check.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import type { Damage } from '#core/state/pods/comparison.js';
 import { listObjects } from '#core/state/pods/workloads.js';
-import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { currentMaintenance, ownMaintenance } from '#core/state/restart/maintenance-progress.js';
 import {
+  hasFailedTrial,
+  isHeldBack,
   listSuspectHosts,
   runsNewerVersion,
   runsOlderVersion,
+  runsOtherVersion,
   runsVersion,
   targetVersionOf,
 } from '#core/state/upgrade/progress.js';
@@ -68,16 +71,29 @@ export function findBadRelease(facts: Facts, damage: Damage | null): BadRelease 
   };
 }
 
+/** A node on which the kubelet has failed to start a pod. No override is offered, because none would uncordon it. */
+function findFailedTrial(facts: Facts): Omit<BadRelease, 'wayBack'> | null {
+  const host = facts.hosts.find(hasFailedTrial);
+  if (host === undefined) return null;
+  const record = currentMaintenance(facts);
+  const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+  const retry = quoteCommands(isHeldBack(facts, host) ? upgrade : APPLY);
+  let advice = `Once you have fixed that, run ${retry}. To give this release up, ${describeWayBack(facts, record, upgrade, host)}`;
+  if (runsOtherVersion(host)) advice = `To replace it, ${adviseGoingBack(facts, upgrade, targetVersionOf, '').text}`;
+  const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.isCordonedByUs ? ', and stays cordoned' : ''}.`;
+  return { release: host.nodeVersion, hosts: [host.name], cause, advice };
+}
+
 /** At most one note. It replaces the one on the unfinished upgrade, which would first advise to wait. */
 export function badReleaseNotes(facts: Facts, damage: Damage | null): readonly Note[] {
-  const found = findBadRelease(facts, damage);
+  const found = findFailedTrial(facts) ?? findBadRelease(facts, damage);
   if (found === null) return [];
   return [{ code: 'bad-release', message: `${found.cause} ${found.advice}`, hosts: found.hosts, remedy: MANUAL }];
 }
 
 /** Whether the run would install a release on further nodes. If a node has just got it, that node's own wait decides. */
 export function spreadsRelease(facts: Facts, changing: readonly HostFacts[]): boolean {
-  const active = facts.host(currentMaintenance(facts)?.active?.host ?? '');
+  const active = facts.host(ownMaintenance(facts)?.active?.host ?? '');
   if (active && !(active.isInService && runsOlderVersion(active))) return false;
   return COMMANDS[facts.state.intent.mode].upgrades && changing.some(runsOlderVersion);
 }
@@ -87,7 +103,7 @@ export function checkRelease(
   changing: readonly HostFacts[],
   damage: Damage | null,
 ): readonly CheckResult[] {
-  const found = findBadRelease(facts, damage);
+  const found = (spreadsRelease(facts, changing) ? findFailedTrial(facts) : null) ?? findBadRelease(facts, damage);
   if (found === null || !changing.some((host) => targetVersionOf(host) === found.release)) return [];
   const result = createResultBuilder('workloads')('failure', [], found.cause, found.advice);
   return [{ ...result, namesOverride: true }];

@@ -15,6 +15,7 @@ import { nextWayBack, recordedWayBack } from '#core/state/upgrade/way-back.js';
 import { namesOf } from '#core/text/lists.js';
 import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
 import { accessBlocker } from '../../rules/host-blockers.js';
+import { liftCordon } from '../node-restart.js';
 import { describeReason, planSnapshot } from './build-restart.js';
 import { checkConverged, checkQueue } from './checks.js';
 import { checkPathOfFailedNode } from './failed-node.js';
@@ -53,7 +54,8 @@ export function planBeginning(
   if (refused.length > 0) return stop(refused);
 
   // The new release may be what its workloads need, so the run does not wait for them.
-  const uncordon = cordoned ? [step(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+  const why = 'The node runs pods until its next turn.';
+  const uncordon = cordoned ? liftCordon(facts, cordoned).map((action) => step(cordoned, action, why)) : [];
   return runSteps([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
 }
 

@@ -6,11 +6,11 @@ import type { MaintenanceRequest } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { findEarlierAttempt, openDeadline } from '#core/state/restart/maintenance-progress.js';
-import { runsOlderVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
+import { isHeldBack, runsOlderVersion, targetVersionOf } from '#core/state/upgrade/progress.js';
 import { canGoBackFromNow, recordedWayBack } from '#core/state/upgrade/way-back.js';
 import { namesOf } from '#core/text/lists.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
-import { beginRestart, finishRestart, verifyRestart } from '../node-restart.js';
+import { beginRestart, finishRestart, liftCordon, verifyRestart } from '../node-restart.js';
 import { checkHealth, checkNoCordonLeft, refuseVersion } from '../node-restart-checks.js';
 import { anyServerName, awaitDeadline, writeRecord } from './beginning.js';
 import { buildRestart, describeReason, planSnapshot } from './build-restart.js';
@@ -163,12 +163,12 @@ function planEnd(
 ): NextSteps {
   const unhealthy = checkHealth(facts);
   if (unhealthy.length > 0) return stop(unhealthy);
-  const cordons = checkNoCordonLeft(facts.hosts);
+  const cordons = checkNoCordonLeft(facts);
   if (cordons.length > 0) return stop(cordons);
   const deferred = unfinished.filter((host) => !catchesUpLater(facts, request, host));
   if (deferred.length > 0) return stop([describeDeferred(record, deferred)]);
   // A laptop that has fallen asleep after its drain would otherwise take no pods until the next apply.
-  const drained = unfinished.find((host) => host.isCordonedByUs);
+  const drained = unfinished.find((host) => host.isCordonedByUs && !isHeldBack(facts, host));
   if (drained) return batch(drained.name, 'The node gets its turn in a later run.', { action: 'uncordon' });
   return batch(anyServerName(facts), 'No node remains.', { action: 'end-maintenance' });
 }
@@ -192,10 +192,10 @@ export function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSt
   const actions: StepAction[] = [];
   if (host?.isCordonedByUs) {
     // A node that is down, or that a command may still be changing, stays cordoned until an apply has seen it work.
-    if (host.isInService && openDeadline(facts) === null) actions.push({ action: 'uncordon' });
-  } else if (host?.node?.hasBaseline) {
+    if (host.isInService && openDeadline(facts) === null) actions.push(...liftCordon(facts, host));
+  } else if (host?.node?.hasBaseline && !isHeldBack(facts, host)) {
     // This step waits for nothing, and only discards the baseline.
-    actions.push({ action: 'await-workloads', ifUnready: 'skips' });
+    actions.push({ action: 'await-workloads', ifUnready: 'skips', nodeOutcome: 'returns' });
   }
   actions.push({ action: 'end-maintenance', halts: record.target });
   return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);

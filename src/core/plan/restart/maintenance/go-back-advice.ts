@@ -22,6 +22,7 @@ import {
   findFailedNode,
   findNodeAwaitingWorkloads,
   findUnstartedRelease,
+  hasFailedTrial,
   isDown,
   isHalted,
   listTriedReleases,
@@ -87,7 +88,7 @@ export function describeWayBack(
 
   // The hosts that still wait would get the release next, so the edit has to cover them too.
   let affected = [failed, ...unfinished];
-  if (broken !== undefined || findNodeAwaitingWorkloads(facts) !== undefined) {
+  if (!hasFailedTrial(failed) && (broken !== undefined || findNodeAwaitingWorkloads(facts) !== undefined)) {
     // Pods move, so any node that this upgrade has finished may break them. Servers stay only to avoid a restore.
     const upgraded = facts.hosts.filter(
       (host) => record?.finished.includes(host.name) ?? runsVersion(host, failed.nodeVersion),
@@ -129,8 +130,8 @@ function findPreviousVersion(
   failed: HostFacts,
 ): string | null {
   // An agent may have run another release than the servers.
-  const own = !failed.hasServer && active?.host === failed.name ? active.version : undefined;
-  const version = own ?? recordedWayBack(facts).release;
+  const before = active?.host === failed.name ? active : failed.node?.beforeRestart;
+  const version = (failed.hasServer ? undefined : before?.version) ?? recordedWayBack(facts).release;
   return listReleases(target).some((each) => isOlderThan(version, each)) ? version : null;
 }
 

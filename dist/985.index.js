@@ -48405,11 +48405,12 @@ async function startTrialPod(servers, node, options) {
         if (!hasJob && created?.kind === 'refused')
             rejection = created.why;
         else if (!pod)
-            rejection = await readWarning(servers, `involvedObject.name=${name},reason=FailedCreate`);
+            rejection = await readEvent(servers, `involvedObject.name=${name},reason=FailedCreate`);
         if (rejection !== '' && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt)
             return step_result.OK;
         options.progress(`Waiting for ${node} to start a pod.`);
-        const report = pod && ((await readWarning(servers, `involvedObject.uid=${pod.uid}`)) || pod.waitingReason);
+        const event = pod && (await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`));
+        const report = event || (pod?.phase === 'Failed' ? 'it has rejected the pod' : pod?.waitingReason);
         if (!report)
             return (0,step_result/* failed */.g)(`${node} has not begun to start a pod on its new release`);
         const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
@@ -48421,8 +48422,8 @@ async function startTrialPod(servers, node, options) {
     workloads.wasTrialRejected = true;
     return { ok: true, rejection };
 }
-async function readWarning(servers, subject) {
-    const selector = `--field-selector=${subject},type=Warning`;
+async function readEvent(servers, fields) {
+    const selector = `--field-selector=${fields}`;
     const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, (0,table/* table */.tp)(['.message'])] }]);
     return events?.kind === 'ok' ? (0,remote_output/* oneLine */.TN)(events.text.split('\n', 1).join()) : '';
 }
@@ -50728,7 +50729,7 @@ function apiServersFor(facts, target) {
     return others.length > 0 ? others : apiServers;
 }
 function hostsToDiagnoseAfterTimeout(facts, step) {
-    if (step.action === 'await-ready' || step.action === 'await-voter')
+    if (['await-ready', 'await-voter', 'uncordon'].includes(step.action))
         return [step.host];
     if (step.action === 'confirm-removed')
         return (0,lists/* namesOf */.eZ)(apiServersFor(facts, step.host));
@@ -51465,6 +51466,7 @@ var state_facts = __webpack_require__(82032);
 
 
 
+
 function hostsToRollBack({ hosts }, executed, formerAgents) {
     const failed = executed.filter((step) => step.state === 'failed').map(({ host }) => host);
     if (failed.length === 0)
@@ -51480,7 +51482,7 @@ function listNodesToUncordon(facts, executed, isCancelled) {
     const stopped = findStoppedHosts(executed, isCancelled);
     const restarting = findUnverifiedRestarts(facts, executed, isCancelled);
     return facts.hosts.filter((host) => {
-        if (host.isTakenOut || restarting.has(host.name))
+        if (host.isTakenOut || restarting.has(host.name) || (0,progress/* hasNewRelease */.Yn)(facts, host))
             return false;
         const lastCordonStep = effective.findLast((step) => step.host === host.name && CORDON_ACTIONS.includes(step.action));
         if (lastCordonStep?.action !== 'drain')
@@ -52280,7 +52282,7 @@ async function executeThroughApi(step, host, context) {
     if (step.action === 'await-workloads' || step.action === 'drain')
         return failForWorkloads(result, context);
     const cause = await findCauseOfTimeout(step, context);
-    return (0,step_result/* failed */.g)(`${result.reason} ${cause}`);
+    return (0,step_result/* failed */.g)(`${result.reason} ${cause}`.trimEnd());
 }
 function inContext(step, facts, host) {
     if (step.action === 'drain')

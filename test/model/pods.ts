@@ -104,7 +104,7 @@ export class Pods extends FakeCluster {
   }
 
   #warn(metadata: object, involvedObject: object, reason: string, message: string): void {
-    this.put('events', { metadata, involvedObject, type: 'Warning', reason, message });
+    this.put('events', { metadata, involvedObject, reason, message });
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */

@@ -110,6 +110,14 @@ describe('after a failed trial', SLOW, () => {
     expect([cordoned(), isGreen(await run({ mode: 'status' }))]).toEqual([[], true]);
   });
 
+  test('a role change of the node leaves it cordoned', async () => {
+    const { owner, pods, upgrade, cordoned } = await setUp('mini1');
+    await upgrade();
+    await owner.session.run('upgrade --abandon', pods.options);
+    const { apply } = await owner.merge(() => owner.session.run('move mini1 mini4'), pods.options);
+    expect([isGreen(apply), cordoned()], textOf(apply)).toEqual([false, ['mini1']]);
+  });
+
   test('a laptop that catches up goes back alone', async () => {
     const { owner, pods, upgrade, night, upgraded, cordoned } = await setUp('mini5', true);
     owner.operator.happen(powerOff, 'mini5');

@@ -40,12 +40,13 @@ export async function startTrialPod(servers: Servers, node: string, options: Ste
     const pod = pods.value.find(isActivePod) ?? pods.value[0];
     if (pod && isActivePod(pod) && !['', 'ContainerCreating'].includes(pod.waitingReason)) return OK;
     if (!hasJob && created?.kind === 'refused') rejection = created.why;
-    else if (!pod) rejection = await readWarning(servers, `involvedObject.name=${name},reason=FailedCreate`);
+    else if (!pod) rejection = await readEvent(servers, `involvedObject.name=${name},reason=FailedCreate`);
     if (rejection !== '' && runningTime(options) >= patienceEndsAt) return OK;
 
     options.progress(`Waiting for ${node} to start a pod.`);
     // A network plugin may take minutes to give up, and the kubelet has no event until then.
-    const report = pod && ((await readWarning(servers, `involvedObject.uid=${pod.uid}`)) || pod.waitingReason);
+    const event = pod && (await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`));
+    const report = event || (pod?.phase === 'Failed' ? 'it has rejected the pod' : pod?.waitingReason);
     if (!report) return failed(`${node} has not begun to start a pod on its new release`);
     const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
     return { ok: false, reason, failsTrial: true };
@@ -57,8 +58,8 @@ export async function startTrialPod(servers: Servers, node: string, options: Ste
 }
 
 /** Empty if there is none. A network plugin's error can have several lines, so the output is not parsed as a table. */
-async function readWarning(servers: Servers, subject: string): Promise<string> {
-  const selector = `--field-selector=${subject},type=Warning`;
+async function readEvent(servers: Servers, fields: string): Promise<string> {
+  const selector = `--field-selector=${fields}`;
   const [events] = await servers.run([{ args: ['get', 'events', IN_NAMESPACE, selector, table(['.message'])] }]);
   return events?.kind === 'ok' ? oneLine(events.text.split('\n', 1).join()) : '';
 }

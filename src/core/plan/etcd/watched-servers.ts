@@ -46,7 +46,7 @@ export function apiServersFor(facts: Facts, target: string): readonly Host[] {
 
 /** The hosts whose state may explain why a wait step timed out. */
 export function hostsToDiagnoseAfterTimeout(facts: Facts, step: Step): readonly string[] {
-  if (step.action === 'await-ready' || step.action === 'await-voter') return [step.host];
+  if (['await-ready', 'await-voter', 'uncordon'].includes(step.action)) return [step.host];
   // A removal is carried out by the other servers, and the removed one is expected not to work.
   if (step.action === 'confirm-removed') return namesOf(apiServersFor(facts, step.host));
   return namesOf(watchedServers(facts, step));

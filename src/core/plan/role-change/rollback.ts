@@ -5,6 +5,7 @@ import type { DesiredHost } from '#core/state/desired.js';
 import { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { hasNewRelease } from '#core/state/upgrade/progress.js';
 import type { PlannedStep } from '../planned-step.js';
 
 // After a step has failed, a run returns the nodes that it has half changed to service. This file selects those nodes,
@@ -39,8 +40,8 @@ export function listNodesToUncordon(
   const stopped = findStoppedHosts(executed, isCancelled);
   const restarting = findUnverifiedRestarts(facts, executed, isCancelled);
   return facts.hosts.filter((host) => {
-    // A node whose restart has begun is uncordoned only once it has been verified.
-    if (host.isTakenOut || restarting.has(host.name)) return false;
+    // A node whose restart has begun is uncordoned only once it has been verified, and tried on a new release.
+    if (host.isTakenOut || restarting.has(host.name) || hasNewRelease(facts, host)) return false;
     const lastCordonStep = effective.findLast(
       (step) => step.host === host.name && CORDON_ACTIONS.includes(step.action),
     );

@@ -17787,7 +17787,9 @@ function planCompletion(facts, host) {
     const repairReason = (0,agent_repairs/* findAgentRepairReason */.k)(facts, host);
     if (repairReason !== null)
         return planRepair(facts, host, repairReason);
-    if (host.isInService && (0,progress/* isHeldBack */.PT)(facts, host) && (0,run_kind/* runOf */.ng)(facts.state).kind !== 'uncordon')
+    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
+    const keepsCordon = (0,progress/* isHeldBack */.PT)(facts, host) ? kind !== 'uncordon' : kind === 'drift' && (0,progress/* hasFailedTrial */.mt)(host);
+    if (host.isInService && keepsCordon)
         return host_plan/* NO_STEPS */.OH;
     const verification = planVerification(facts, host, desiredRole);
     if (verification !== null)
@@ -17888,11 +17890,8 @@ function planNextPart(facts, host) {
 }
 function planWaitBeforeRemoval({ state: { intent } }, host) {
     const mustFinish = host.hasServer || intent.rollsBack !== undefined || (0,overridable_checks/* ignoresCheck */.Y)(intent, 'workloads');
-    const wait = {
-        action: 'await-workloads',
-        ifUnready: mustFinish ? 'warns' : 'fails',
-        nodeOutcome: 'removed',
-    };
+    const ifUnready = mustFinish ? 'warns' : 'fails';
+    const wait = { action: 'await-workloads', ifUnready, nodeOutcome: 'removed' };
     const acceptsStranded = (0,overridable_checks/* ignoresCheck */.Y)(intent, 'pod-placement') || (0,overridable_checks/* ignoresCheck */.Y)(intent, 'local-volumes');
     return (0,host_plan/* proceed */.rj)([(0,host_plan/* step */.PM)(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);
 }
@@ -24715,11 +24714,11 @@ function findFailedTrial(facts) {
         return null;
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
     const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
-    const retry = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHeldBack */ .PT)(facts, host) ? upgrade : _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    const retry = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHeldBack */ .PT)(facts, host) ? upgrade : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(host.name));
     let advice = `Once you have fixed that, run ${retry}. To give this release up, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, host)}`;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOtherVersion */ .Lb)(host))
+    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOtherVersion */ .Lb)(host) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, host.declaredVersion))
         advice = `To replace it, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text}`;
-    const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.isCordonedByUs ? ', and stays cordoned' : ''}.`;
+    const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.node?.unschedulable ? ', and stays cordoned' : ''}.`;
     return { release: host.nodeVersion, hosts: [host.name], cause, advice };
 }
 function badReleaseNotes(facts, damage) {
@@ -24887,13 +24886,13 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     const isBack = plan.steps.some((step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done');
     const previous = upgrade.before.version ?? null;
     const restored = isBack ? previous : null;
-    const { host: named, ignorePreflight = [] } = start.state.intent;
+    const { mode, host: named, ignorePreflight = [] } = start.state.intent;
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
     const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .continuesOnApply */ .mq)(end)
         ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`
-        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`;
+        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(mode === 'uncordon' ? (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz)(host.name) : command)}.`;
     const { isApiUp } = end.members;
     const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .nextWayBack */ .K6)(start), ...saved });
     const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
@@ -26071,14 +26070,14 @@ function awaitsWorkloads(facts, host) {
 function finishRestart(facts, host) {
     if ((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_6__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
-    const triesPod = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .needsTrial */ .YC)(facts, host);
+    const trial = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .decideTrial */ .Zt)(facts, host);
     if (!host.isCordonedByUs)
-        return [{ ...buildWorkloadWait(facts, host), triesPod }];
-    const uncordon = { action: 'uncordon', precedesWait: true, triesPod };
+        return [{ ...buildWorkloadWait(facts, host), trial }];
+    const uncordon = { action: 'uncordon', precedesWait: true, trial };
     return isLeftToUpgrade(facts, host) ? [uncordon] : [uncordon, buildWorkloadWait(facts, host)];
 }
 function liftCordon(facts, host) {
-    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .isHeldBack */ .PT)(facts, host) ? [] : [{ action: 'uncordon', triesPod: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .needsTrial */ .YC)(facts, host) }];
+    return (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .isHeldBack */ .PT)(facts, host) ? [] : [{ action: 'uncordon', trial: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .decideTrial */ .Zt)(facts, host) }];
 }
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
@@ -38345,8 +38344,8 @@ function outOfTurnEntry(facts, named) {
 /* harmony export */   SL: () => (/* binding */ findNodeAwaitingWorkloads),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
 /* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
-/* harmony export */   YC: () => (/* binding */ needsTrial),
 /* harmony export */   Yn: () => (/* binding */ hasNewRelease),
+/* harmony export */   Zt: () => (/* binding */ decideTrial),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
 /* harmony export */   eW: () => (/* binding */ formatHalted),
 /* harmony export */   gT: () => (/* binding */ exitsOnOtherRelease),
@@ -38495,14 +38494,16 @@ function runsOtherVersion(host) {
 function hasNewRelease(facts, host) {
     return (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.nodeVersion);
 }
-function needsTrial(facts, host) {
-    const isNew = hasNewRelease(facts, host);
-    if (host.isCordonedByUs)
-        return isNew || (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(host.nodeVersion, facts.members.record?.haltedUpgrade);
-    return isNew && (host.wasStarted || !(0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(facts.state.intent, 'workloads'));
+function decideTrial(facts, host) {
+    if (!host.node?.unschedulable && !host.wasStarted && (0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .ignoresCheck */ .Y)(facts.state.intent, 'workloads'))
+        return undefined;
+    if (hasFailedTrial(host))
+        return 'repeated';
+    const isAbandoned = host.isCordonedByUs && (0,_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_4__/* .isAmong */ .FB)(host.nodeVersion, facts.members.record?.haltedUpgrade);
+    return isAbandoned || hasNewRelease(facts, host) ? 'first' : undefined;
 }
 function hasFailedTrial(host) {
-    return host.isInService && !host.isTakenOut && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
+    return (host.isInService || host.isTakenOut) && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
 }
 function isHeldBack(facts, host) {
     if (host.wasStarted || !runsVersion(host, host.node?.beforeRestart?.target ?? ''))
@@ -45915,9 +45916,9 @@ function createDependencyTest(doubts, comparison) {
         pod.phase === 'Running' &&
         (waitsForCordon || waitingForLaptop.some(({ namespace }) => namespace === pod.namespace));
 }
-function findLastingShortfalls(baseline, stalled, snapshot) {
-    const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
-    const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, stalled, snapshot);
+function findLastingShortfalls(baseline, node, snapshot) {
+    const ready = snapshot.nodes.find(({ name }) => name === node)?.ownCounts ?? {};
+    const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, node, snapshot);
     const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
     const doubts = expected.filter(isInDoubt).map((each) => [each, (0,known/* known */.eO)(null)]);
     const hasLasted = ({ workload, failedAt }) => {
@@ -48385,7 +48386,7 @@ async function awaitBaseline(servers, options, turn = operations_step/* NO_TURN 
 const LABEL = 'fleet-role/trial';
 const IN_NAMESPACE = `--namespace=${pods_workloads/* SYSTEM_NAMESPACE */.eG}`;
 const ADMISSION_SECONDS = 60;
-async function startTrialPod(servers, node, options) {
+async function tryPod(servers, node, kind, options) {
     const { stepTimeoutSeconds, workloads } = options;
     const id = (0,external_node_crypto_.randomUUID)();
     const name = `fleet-role-trial-${id.slice(0, 8)}`;
@@ -48406,15 +48407,15 @@ async function startTrialPod(servers, node, options) {
             rejection = created.why;
         else if (!pod)
             rejection = await readEvent(servers, `involvedObject.name=${name},reason=FailedCreate`);
-        if (rejection !== '' && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt)
+        if (rejection !== '' && kind === 'first' && (0,running_time/* runningTime */.XX)(options) >= patienceEndsAt)
             return step_result.OK;
         options.progress(`Waiting for ${node} to start a pod.`);
-        const event = pod && (await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`));
-        const report = event || (pod?.phase === 'Failed' ? 'it has rejected the pod' : pod?.waitingReason);
-        if (!report)
-            return (0,step_result/* failed */.g)(`${node} has not begun to start a pod on its new release`);
-        const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
-        return { ok: false, reason, failsTrial: true };
+        if (!pod || ((0,pods_workloads/* isActivePod */.OV)(pod) && pod.waitingReason === ''))
+            return (0,step_result/* failed */.g)(`${node} has not begun to start a pod on its new release${rejection && `: ${rejection}`}`);
+        const event = await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`);
+        const silence = (0,pods_workloads/* isActivePod */.OV)(pod) ? 'Its network plugin seems to hang' : 'The kubelet has rejected the pod';
+        const cause = event ? `The kubelet reports: ${event}` : `${silence}, so read the k3s log there`;
+        return { ok: false, reason: `${node} cannot start a pod on its new release. ${cause}`, failsTrial: true };
     });
     await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
     if (!result.ok || rejection === '' || workloads.wasTrialRejected)
@@ -48477,7 +48478,7 @@ async function executeStep(context, options) {
     const turn = 'turn' in step ? step.turn : undefined;
     if (turn?.isOverridden && turn.release !== '' && options.workloads.isEmpty)
         await recordBaseline(servers, node, options, turn);
-    const tried = 'triesPod' in step && step.triesPod ? await startTrialPod(servers, node, options) : step_result.OK;
+    const tried = 'trial' in step && step.trial ? await tryPod(servers, node, step.trial, options) : step_result.OK;
     if (!tried.ok)
         return tried;
     switch (step.action) {
@@ -52272,7 +52273,9 @@ async function executeThroughApi(step, host, context) {
     if (result.failsTrial) {
         const { version, address, taints } = (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host);
         const before = { version, address, taints, target: host.nodeVersion, failedTrial: host.nodeVersion };
-        await clients.cluster.executeStep(through, { ...step, action: 'record-node', before }, host.host.nodeName, []);
+        const cordon = { action: 'drain', pods: 'keep-running', waits: false, onlyCordons: true };
+        for (const action of [{ action: 'record-node', before }, cordon])
+            await clients.cluster.executeStep(through, { ...action, host: step.host, why: '' }, host.host.nodeName, []);
         return result;
     }
     if (step.action === 'await-workloads' && step.ifUnready === 'warns') {

@@ -22,7 +22,7 @@ import { syncTaints } from './nodes/taints.js';
 import type { StepOptions } from './options.js';
 import { awaitWorkloads } from './pods/await-workloads.js';
 import { recordBaseline } from './pods/record-baseline.js';
-import { startTrialPod } from './pods/trial-pod.js';
+import { tryPod } from './pods/trial-pod.js';
 import type { StepContext } from './step-context.js';
 
 /** Steps are idempotent: one that is already complete succeeds. */
@@ -35,7 +35,7 @@ export async function executeStep(context: StepContext, options: StepOptions): P
   const turn = 'turn' in step ? step.turn : undefined;
   if (turn?.isOverridden && turn.release !== '' && options.workloads.isEmpty)
     await recordBaseline(servers, node, options, turn);
-  const tried = 'triesPod' in step && step.triesPod ? await startTrialPod(servers, node, options) : OK;
+  const tried = 'trial' in step && step.trial ? await tryPod(servers, node, step.trial, options) : OK;
   if (!tried.ok) return tried;
   switch (step.action) {
     case 'drain': {

@@ -4,7 +4,17 @@ import { minis } from '../../docs/samples/operator.js';
 import { plainTextOf } from '../../helpers/check-text.js';
 import { powerOff, reconnect } from '../../model/events.js';
 import { ScriptedPods } from '../../model/scripted-pods.js';
-import { FIX, follow, isGreen, OLD, PATCH, readWayBack, textOf, upgradingOwner } from './upgrading-owner.js';
+import {
+  declaringOwner,
+  FIX,
+  follow,
+  isGreen,
+  OLD,
+  PATCH,
+  readWayBack,
+  textOf,
+  upgradingOwner,
+} from './upgrading-owner.js';
 
 // One node cannot create the sandbox of a pod on the new release. The order of an upgrade is mini2, mini3, mini1, mini4
 // and mini5.
@@ -85,13 +95,15 @@ describe.each([
 
 describe('after a failed trial', SLOW, () => {
   test('no other node gets the release, and the override alone lifts no cordon', async () => {
-    const { upgrade, run, uncordonByHand, upgraded } = await setUp('mini4');
+    const { upgrade, run, uncordonByHand, upgraded, cordoned } = await setUp('mini4');
     await upgrade();
     const override = { mode: 'upgrade', 'ignore-preflight': 'workloads' };
     const jobs = [await run({ mode: 'upgrade', host: 'mini5' }), await run(override)];
     expect([jobs.map(isGreen), upgraded()]).toEqual([[false, false], minis(1, 2, 3, 4)]);
     uncordonByHand();
-    expect([isGreen(await run({ mode: 'upgrade' })), isGreen(await run(override))]).toEqual([false, true]);
+    expect([isGreen(await run({ mode: 'upgrade' })), cordoned()]).toEqual([false, ['mini4']]);
+    uncordonByHand();
+    expect(isGreen(await run(override))).toBe(true);
     expect([upgraded(), isGreen(await run({ mode: 'status' }))]).toEqual([NODES, true]);
   });
 
@@ -104,8 +116,7 @@ describe('after a failed trial', SLOW, () => {
     if (choice === 'goes back') await follow(owner, readWayBack(status), pods.options);
     else {
       repair();
-      expect(readRetry(status)).toBe('run the workflow (mode: apply)');
-      await run({ mode: 'apply' });
+      await follow(owner, readRetry(status), pods.options);
     }
     expect([cordoned(), isGreen(await run({ mode: 'status' }))]).toEqual([[], true]);
   });
@@ -116,6 +127,37 @@ describe('after a failed trial', SLOW, () => {
     await owner.session.run('upgrade --abandon', pods.options);
     const { apply } = await owner.merge(() => owner.session.run('move mini1 mini4'), pods.options);
     expect([isGreen(apply), cordoned()], textOf(apply)).toEqual([false, ['mini1']]);
+  });
+
+  test('a drain that fails on the way to a fix leaves the node cordoned', async () => {
+    const { owner, pods, upgrade, night, cordoned } = await setUp('mini2');
+    await upgrade();
+    pods.runner('endless', 'mini2');
+    await owner.merge(owner.declare(FIX), pods.options);
+    expect([cordoned(), isGreen(await night())]).toEqual([['mini2'], false]);
+  });
+
+  test('a rejection by admission does not waive the next one', async () => {
+    const { pods, upgrade, run, cordoned } = await setUp('mini4');
+    await upgrade();
+    pods.admitsPods = false;
+    expect([textOf(await run({ mode: 'upgrade' })), cordoned()]).toEqual([
+      expect.stringContaining('signed-images'),
+      ['mini4'],
+    ]);
+  });
+
+  test('a node that is taken out still keeps the release from the others, until its uncordon passes', async () => {
+    const { owner, pods, upgrade, run, night, repair, upgraded, cordoned } = await setUp('mini4');
+    await upgrade();
+    for (const command of ['upgrade --abandon', 'drain mini4']) await owner.session.run(command, pods.options);
+    const jobs = [await night(), await run({ mode: 'upgrade' }), await run({ mode: 'uncordon', host: 'mini4' })];
+    expect([jobs.map(isGreen), upgraded()]).toEqual([[false, false, false], minis(1, 2, 3, 4)]);
+    expect(textOf(jobs[2])).toContain('fix that and run the workflow (mode: uncordon, host: mini4)');
+    expect((await night()).check.title).toContain('mini4 could not start a pod');
+    repair();
+    await follow(owner, readRetry(jobs[0]), pods.options);
+    expect([cordoned(), isGreen(await night())]).toEqual([[], true]);
   });
 
   test('a laptop that catches up goes back alone', async () => {
@@ -169,4 +211,13 @@ test('if admission rejects the pod, the upgrade says so once, and waits once', S
   expect([isGreen(apply), upgraded()]).toEqual([true, NODES]);
   expect(plainTextOf(apply.check).match(/signed-images/g)).toHaveLength(1);
   expect(pods.seconds).toBeLessThan(5 * 40 + 5 * 60);
+});
+
+test('a node that was not drained is cordoned once it has failed', SLOW, async () => {
+  const [owner, pods] = [await declaringOwner(false), new ScriptedPods()];
+  pods.workload('web', { node: 'mini2' });
+  pods.sandboxErrorOn = () => 'no network plugin';
+  for (const options of ['', ' --ignore-preflight workloads'])
+    await owner.session.run(`upgrade --drain none${options}`, { ...pods.options, exitCode: 1 });
+  expect([NODES.filter(pods.isCordoned), pods.evicted, owner.running()[2]]).toEqual([['mini2'], [], OLD]);
 });

@@ -8,6 +8,7 @@
 import { randomUUID } from 'node:crypto';
 import { oneLine } from '#adapters/hosts/remote/output.js';
 import { runningTime } from '#adapters/os/running-time.js';
+import type { Trial } from '#core/operations/step.js';
 import { failed, OK, type StepResult } from '#core/operations/step-result.js';
 import { isActivePod, SYSTEM_NAMESPACE } from '#core/state/pods/workloads.js';
 import type { Servers } from '../kubectl/failover.js';
@@ -23,8 +24,8 @@ const IN_NAMESPACE = `--namespace=${SYSTEM_NAMESPACE}`;
 /** A webhook whose pod has just been evicted rejects every pod for a while. The Job's controller tries again. */
 const ADMISSION_SECONDS = 60;
 
-/** Passes once the pod has its sandbox, or if admission is seen to reject the pod or its Job. */
-export async function startTrialPod(servers: Servers, node: string, options: StepOptions): Promise<StepResult> {
+/** Passes once the pod has its sandbox, or if admission is seen to reject a first one or its Job. */
+export async function tryPod(servers: Servers, node: string, kind: Trial, options: StepOptions): Promise<StepResult> {
   const { stepTimeoutSeconds, workloads } = options;
   const id = randomUUID();
   const name = `fleet-role-trial-${id.slice(0, 8)}`;
@@ -41,15 +42,16 @@ export async function startTrialPod(servers: Servers, node: string, options: Ste
     if (pod && isActivePod(pod) && !['', 'ContainerCreating'].includes(pod.waitingReason)) return OK;
     if (!hasJob && created?.kind === 'refused') rejection = created.why;
     else if (!pod) rejection = await readEvent(servers, `involvedObject.name=${name},reason=FailedCreate`);
-    if (rejection !== '' && runningTime(options) >= patienceEndsAt) return OK;
+    if (rejection !== '' && kind === 'first' && runningTime(options) >= patienceEndsAt) return OK;
 
     options.progress(`Waiting for ${node} to start a pod.`);
+    if (!pod || (isActivePod(pod) && pod.waitingReason === ''))
+      return failed(`${node} has not begun to start a pod on its new release${rejection && `: ${rejection}`}`);
     // A network plugin may take minutes to give up, and the kubelet has no event until then.
-    const event = pod && (await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`));
-    const report = event || (pod?.phase === 'Failed' ? 'it has rejected the pod' : pod?.waitingReason);
-    if (!report) return failed(`${node} has not begun to start a pod on its new release`);
-    const reason = `${node} cannot start a pod on its new release. The kubelet reports: ${report}`;
-    return { ok: false, reason, failsTrial: true };
+    const event = await readEvent(servers, `involvedObject.uid=${pod.uid},reason=FailedCreatePodSandBox`);
+    const silence = isActivePod(pod) ? 'Its network plugin seems to hang' : 'The kubelet has rejected the pod';
+    const cause = event ? `The kubelet reports: ${event}` : `${silence}, so read the k3s log there`;
+    return { ok: false, reason: `${node} cannot start a pod on its new release. ${cause}`, failsTrial: true };
   });
   await servers.execute(['delete', 'jobs.batch,pods', IN_NAMESPACE, `--selector=${LABEL}`, '--wait=false']);
   if (!result.ok || rejection === '' || workloads.wasTrialRejected) return result;

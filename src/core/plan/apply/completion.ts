@@ -5,7 +5,7 @@ import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
 import { isDriftCheck, runOf } from '#core/state/run-kind.js';
-import { isHeldBack } from '#core/state/upgrade/progress.js';
+import { hasFailedTrial, isHeldBack } from '#core/state/upgrade/progress.js';
 import { completesMigration } from '../etcd/sqlite-migration.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, step } from '../host-plan.js';
 import { checkFailedUpgrade } from '../restart/maintenance/repair.js';
@@ -34,7 +34,10 @@ export function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   const repairReason = findAgentRepairReason(facts, host);
   if (repairReason !== null) return planRepair(facts, host, repairReason);
 
-  if (host.isInService && isHeldBack(facts, host) && runOf(facts.state).kind !== 'uncordon') return NO_STEPS;
+  // Only a run that repeats a failed trial can lift the node's cordon, so that is no drift.
+  const { kind } = runOf(facts.state);
+  const keepsCordon = isHeldBack(facts, host) ? kind !== 'uncordon' : kind === 'drift' && hasFailedTrial(host);
+  if (host.isInService && keepsCordon) return NO_STEPS;
 
   const verification = planVerification(facts, host, desiredRole);
   if (verification !== null) return verification;

@@ -50,11 +50,8 @@ function planNextPart(facts: Facts, host: HostFacts): HostPlan {
  */
 function planWaitBeforeRemoval({ state: { intent } }: Facts, host: HostFacts): HostPlan {
   const mustFinish = host.hasServer || intent.rollsBack !== undefined || ignoresCheck(intent, 'workloads');
-  const wait = {
-    action: 'await-workloads',
-    ifUnready: mustFinish ? 'warns' : 'fails',
-    nodeOutcome: 'removed',
-  } as const;
+  const ifUnready = mustFinish ? 'warns' : 'fails';
+  const wait = { action: 'await-workloads', ifUnready, nodeOutcome: 'removed' } as const;
   const acceptsStranded = ignoresCheck(intent, 'pod-placement') || ignoresCheck(intent, 'local-volumes');
   return proceed([step(host, acceptsStranded ? { ...wait, acceptsStranded } : wait)]);
 }

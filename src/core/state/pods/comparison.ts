@@ -1,6 +1,5 @@
 import type { Shortfall } from '#core/operations/shortfall.js';
-import type { WaitRules } from '#core/operations/step.js';
-import { leavesNodeOut } from '#core/operations/step.js';
+import { leavesNodeOut, type WaitRules } from '#core/operations/step.js';
 import { type Known, known } from '../observed/known.js';
 import {
   type Baseline,
@@ -163,16 +162,12 @@ function createDependencyTest(doubts: readonly Doubt[], comparison: Comparison):
 
 /**
  * The comparison for a single reading, as by a status. That cannot wait, so only a lasting failure counts, and a slow
- * pull does not. `stalled` is the node at which a run has waited in vain already. Its own counts are also all that an
+ * pull does not. `node` is the one at which a run has waited in vain already. Its own counts are also all that an
  * upgrade by release 19418044 has left.
  */
-export function findLastingShortfalls(
-  baseline: Baseline,
-  stalled: string,
-  snapshot: PodSnapshot,
-): readonly Shortfall[] {
-  const ready = snapshot.nodes.find(({ name }) => name === stalled)?.ownCounts ?? {};
-  const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, stalled, snapshot);
+export function findLastingShortfalls(baseline: Baseline, node: string, snapshot: PodSnapshot): readonly Shortfall[] {
+  const ready = snapshot.nodes.find(({ name }) => name === node)?.ownCounts ?? {};
+  const awaited = listExpectations({ ...baseline, ready, revisions: [] }, {}, node, snapshot);
   const expected = [...awaited, ...listExpectations(baseline, {}, '', snapshot)];
   const doubts = expected.filter(isInDoubt).map((each): Doubt => [each, known(null)]);
   const hasLasted = ({ workload, failedAt }: Shortfall): boolean => {

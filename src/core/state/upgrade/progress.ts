@@ -3,7 +3,7 @@ import type { Host } from '#core/fleet/fleet.js';
 import { isOlderThan, oldestOf, parseK3sVersion, versionsDiffer } from '#core/fleet/k3s-version.js';
 import { mayGoBackInPlace } from '#core/fleet/upgrade/upgrade-path.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
-import type { Turn } from '#core/operations/step.js';
+import type { Trial, Turn } from '#core/operations/step.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
@@ -191,16 +191,17 @@ export function hasNewRelease(facts: Facts, host: HostFacts): boolean {
   return isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.nodeVersion);
 }
 
-/** Whether the node has to start a pod before it takes others. An abandoned upgrade leaves only its halted release. */
-export function needsTrial(facts: Facts, host: HostFacts): boolean {
-  const isNew = hasNewRelease(facts, host);
-  if (host.isCordonedByUs) return isNew || isAmong(host.nodeVersion, facts.members.record?.haltedUpgrade);
-  // The override lifts no cordon. If the trial is mistaken, the operator has to do that too.
-  return isNew && (host.wasStarted || !ignoresCheck(facts.state.intent, 'workloads'));
+/** Undefined if the node need not start a pod before it takes others. An abandoned upgrade leaves its release halted. */
+export function decideTrial(facts: Facts, host: HostFacts): Trial | undefined {
+  // If a trial is mistaken, the operator lifts the cordon and adds the override.
+  if (!host.node?.unschedulable && !host.wasStarted && ignoresCheck(facts.state.intent, 'workloads')) return undefined;
+  if (hasFailedTrial(host)) return 'repeated';
+  const isAbandoned = host.isCordonedByUs && isAmong(host.nodeVersion, facts.members.record?.haltedUpgrade);
+  return isAbandoned || hasNewRelease(facts, host) ? 'first' : undefined;
 }
 
 export function hasFailedTrial(host: HostFacts): boolean {
-  return host.isInService && !host.isTakenOut && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
+  return (host.isInService || host.isTakenOut) && runsVersion(host, host.node?.beforeRestart?.failedTrial ?? '');
 }
 
 /** The node has not proved itself on a release, and stays as it is until an upgrade tries that again or replaces it. */

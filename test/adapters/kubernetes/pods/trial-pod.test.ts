@@ -12,7 +12,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const STEP = { host: 'mini4', why: '', action: 'uncordon', triesPod: true };
+const STEP = { host: 'mini4', why: '', action: 'uncordon', trial: 'first' };
 const trial = (each = () => {}, api = pods.api()) => {
   const annotations = { 'fleet-role/cordoned-by': 'a run' };
   pods.put('nodes', {

@@ -7,7 +7,7 @@
 import { withIgnoredChecks } from '#core/messages/option-names.js';
 import { COMMANDS } from '#core/operations/command-properties.js';
 import type { Note } from '#core/operations/refusal.js';
-import { APPLY, MANUAL, quoteCommands } from '#core/operations/remedy.js';
+import { MANUAL, quoteCommands, uncordon } from '#core/operations/remedy.js';
 import { type CheckResult, createResultBuilder } from '#core/preflight/check.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -16,6 +16,7 @@ import { listObjects } from '#core/state/pods/workloads.js';
 import { currentMaintenance, ownMaintenance } from '#core/state/restart/maintenance-progress.js';
 import {
   hasFailedTrial,
+  isHalted,
   isHeldBack,
   listSuspectHosts,
   runsNewerVersion,
@@ -77,10 +78,11 @@ function findFailedTrial(facts: Facts): Omit<BadRelease, 'wayBack'> | null {
   if (host === undefined) return null;
   const record = currentMaintenance(facts);
   const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
-  const retry = quoteCommands(isHeldBack(facts, host) ? upgrade : APPLY);
+  const retry = quoteCommands(isHeldBack(facts, host) ? upgrade : uncordon(host.name));
   let advice = `Once you have fixed that, run ${retry}. To give this release up, ${describeWayBack(facts, record, upgrade, host)}`;
-  if (runsOtherVersion(host)) advice = `To replace it, ${adviseGoingBack(facts, upgrade, targetVersionOf, '').text}`;
-  const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.isCordonedByUs ? ', and stays cordoned' : ''}.`;
+  if (runsOtherVersion(host) && !isHalted(facts, host.declaredVersion))
+    advice = `To replace it, ${adviseGoingBack(facts, upgrade, targetVersionOf, '').text}`;
+  const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.node?.unschedulable ? ', and stays cordoned' : ''}.`;
   return { release: host.nodeVersion, hosts: [host.name], cause, advice };
 }
 

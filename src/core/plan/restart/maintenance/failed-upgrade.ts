@@ -4,7 +4,7 @@ import { BACKUPS, PUT_BACK_GUIDE } from '#core/fleet/upgrade/upgrade-path.js';
 import { manualLink } from '#core/messages/manual.js';
 import { byFrontEnd } from '#core/messages/option-names.js';
 import type { Note } from '#core/operations/refusal.js';
-import { MANUAL, type MaintenanceCommand, quoteCommands } from '#core/operations/remedy.js';
+import { MANUAL, type MaintenanceCommand, quoteCommands, uncordon } from '#core/operations/remedy.js';
 import type { WayBack } from '#core/operations/restart-record.js';
 import type { NodeUpgrade } from '#core/state/cluster-state.js';
 import type { Facts } from '#core/state/facts.js';
@@ -45,12 +45,12 @@ export function withFailedUpgrade(
   const previous = upgrade.before.version ?? null;
   const restored = isBack ? previous : null;
 
-  const { host: named, ignorePreflight = [] } = start.state.intent;
+  const { mode, host: named, ignorePreflight = [] } = start.state.intent;
   let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
   if (ignorePreflight.length > 0) command = { ...command, ignorePreflight };
   const retry = continuesOnApply(end)
     ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${quoteCommands(command)}.`
-    : `To retry, fix that and run ${quoteCommands(command)}.`;
+    : `To retry, fix that and run ${quoteCommands(mode === 'uncordon' ? uncordon(host.name) : command)}.`;
 
   // A run that has taken the API down cannot read the record again, nor add its backup.
   const { isApiUp } = end.members;

@@ -7,6 +7,7 @@ import { minis } from '../docs/samples/operator.js';
 import type { Stored } from '../helpers/kubectl.js';
 import type { Simulation } from './clients.js';
 import { type State, withNode } from './fleet.js';
+import { Jobs } from './jobs.js';
 
 // Gives the simulated hosts pods. Drains, the wait for workloads and their preflight checks then run their production
 // code against an in-memory API, in which small controllers stand for Kubernetes and for operators.
@@ -33,7 +34,7 @@ export class Pods extends FakeCluster {
   duringRun = (): void => {};
   /** The present run has been killed, so no call of it reaches the API. */
   isRunDead = false;
-  readonly #jobStarts = new Map<string, number>();
+  readonly #jobs = new Jobs(this);
   readonly controllers: (() => void)[] = [];
   readonly #isUp: Record<string, () => boolean> = {};
   readonly #longhornApps: string[] = [];
@@ -75,36 +76,8 @@ export class Pods extends FakeCluster {
     for (const [name, isUp] of Object.entries(this.#isUp))
       if (!isUp()) this.downtime[name] = (this.downtime[name] ?? 0) + seconds;
     for (const control of [...this.controllers]) control();
-    this.#runJobs();
-  }
-
-  /** Kubernetes' controllers for Jobs and their time to live, and a kubelet that lacks the image. See drain.e2e.ts. */
-  #runJobs(): void {
-    for (const { metadata, spec } of this.list('jobs.batch')) {
-      const { name, namespace } = metadata;
-      const startedAt = this.#jobStarts.get(name) ?? this.seconds;
-      this.#jobStarts.set(name, startedAt);
-      if (this.seconds - startedAt >= spec.activeDeadlineSeconds) {
-        this.delete('pods', name, namespace);
-        if (spec.ttlSecondsAfterFinished === 0) this.delete('jobs.batch', name, namespace);
-      } else if (!this.admitsPods) {
-        this.#warn(metadata, { name }, 'FailedCreate', 'Error creating: the policy "signed-images" denied the request');
-      } else {
-        const { nodeName } = spec.template.spec;
-        const isSilent = this.#asleep.has(nodeName);
-        const message = isSilent ? undefined : this.sandboxErrorOn(nodeName);
-        const state = waiting(message ? 'ContainerCreating' : 'ErrImageNeverPull');
-        const status = { phase: 'Pending', ...(!isSilent && state) };
-        const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, controller: true }];
-        const { labels } = spec.template.metadata;
-        putPod(this, name, { metadata: { namespace, labels, ownerReferences }, spec: spec.template.spec, status });
-        if (message) this.#warn(metadata, { uid: name }, 'FailedCreatePodSandBox', message);
-      }
-    }
-  }
-
-  #warn(metadata: object, involvedObject: object, reason: string, message: string): void {
-    this.put('events', { metadata, involvedObject, reason, message });
+    const isAsleep = (node: string) => this.#asleep.has(node);
+    this.#jobs.run(this.seconds, { isRejected: !this.admitsPods, isAsleep, sandboxErrorOn: this.sandboxErrorOn });
   }
 
   /** A volume that only this node can use. Returns the pod's reference to it. */

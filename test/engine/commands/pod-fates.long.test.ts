@@ -234,19 +234,23 @@ test.each([true, false])('a pod without a controller outlasts the migration from
 test.each([
   ['v1.30.14+k3s2', 'v1.31.14+k3s1', false],
   ['v1.31.14+k3s1', 'v1.32.13+k3s1', true],
-])('under systemd from %s to %s, a Job runs during the restart: %s', SLOW, async (from, to, keepsRunning) => {
-  const [owner, pods] = [await upgradingOwner({ macs: false }), new StatefulPods()];
-  owner.operator.happen(withVersions, from);
-  await owner.push(owner.declare(from));
-  pods.job('backup', 'mini5', 3000);
-  let wasRunning: boolean | undefined;
-  const { plan, apply } = await owner.merge(owner.declare(to), {
-    ...pods.options,
-    beforeStep(state, { action, host }) {
-      if (action === 'restart-service' && host === 'mini5') wasRunning = pods.pod('backup') !== null;
-      return state;
-    },
-  });
-  const isPromised = plainTextOf(plan.check).includes('keep running');
-  expect([isGreen(apply), wasRunning, isPromised], textOf(apply)).toEqual([true, keepsRunning, keepsRunning]);
-});
+])(
+  'under systemd from %s to %s, a Job runs during the restart: %s',
+  { timeout: 180_000 },
+  async (from, to, keepsRunning) => {
+    const [owner, pods] = [await upgradingOwner({ macs: false }), new StatefulPods()];
+    owner.operator.happen(withVersions, from);
+    await owner.push(owner.declare(from));
+    pods.job('backup', 'mini5', 3000);
+    let wasRunning: boolean | undefined;
+    const { plan, apply } = await owner.merge(owner.declare(to), {
+      ...pods.options,
+      beforeStep(state, { action, host }) {
+        if (action === 'restart-service' && host === 'mini5') wasRunning = pods.pod('backup') !== null;
+        return state;
+      },
+    });
+    const isPromised = plainTextOf(plan.check).includes('keep running');
+    expect([isGreen(apply), wasRunning, isPromised], textOf(apply)).toEqual([true, keepsRunning, keepsRunning]);
+  },
+);

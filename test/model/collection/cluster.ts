@@ -1,6 +1,7 @@
 import { FakeCluster } from '../../adapters/kubernetes/fake-cluster.js';
 import type { Stored } from '../../helpers/kubectl.js';
 import { hasKubelet, k3sOf, machineOf, type State, votersOf } from '../fleet.js';
+import { Jobs } from '../jobs.js';
 
 // An in-memory Kubernetes API for the model's Macs, with one clock for all runs and for the time between them.
 //
@@ -22,6 +23,7 @@ export const formatTime = (seconds: number): string => new Date(seconds * 1000).
 export const parseTime = (text: string | undefined): number => Date.parse(text ?? '') / 1000;
 
 export class Cluster extends FakeCluster {
+  readonly #jobs = new Jobs(this);
   /** Seconds since 1970. */
   now = EPOCH;
   readonly nodes: readonly string[];
@@ -97,6 +99,7 @@ export class Cluster extends FakeCluster {
   }
 
   pass(seconds: number): void {
+    this.#jobs.run(this.now);
     const end = this.now + seconds;
     const nextTick = () => (Math.floor(this.now / TICK_SECONDS) + 1) * TICK_SECONDS;
     while (nextTick() <= end) {

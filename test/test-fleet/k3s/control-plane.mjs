@@ -15,7 +15,7 @@ const UNUSED_GROUPS = [
   'flowcontrol.apiserver.k8s.io/v1',
   'rbac.authorization.k8s.io/v1',
   'admissionregistration.k8s.io/v1',
-  ...(HAS_WORKLOADS ? [] : ['batch/v1', 'resource.k8s.io/v1', 'storage.k8s.io/v1', 'node.k8s.io/v1']),
+  ...(HAS_WORKLOADS ? [] : ['resource.k8s.io/v1', 'storage.k8s.io/v1', 'node.k8s.io/v1']),
 ];
 
 /** Admission plugins that need a disabled API group or a controller that does not run. */

@@ -1,4 +1,4 @@
-// Replaces the kubelet and the node lifecycle controller in a fleet without workloads.
+// Replaces the kubelet, the node lifecycle controller and the Job controller in a fleet without workloads.
 
 import * as api from './kubernetes.mjs';
 import { everyHeartbeat, retry } from './loops.mjs';
@@ -6,6 +6,7 @@ import { RELEASE } from './release.mjs';
 import { ADDRESS, NODE, optionList, TIMES } from './settings.mjs';
 
 const LEASES = api.leasesIn('kube-node-lease');
+const startedJobs = new Set();
 
 /** Registers the Node and keeps it Ready. Like a kubelet, it does not recreate a deleted Node until it restarts. */
 export async function startHollowNode() {
@@ -49,4 +50,18 @@ export async function monitorHollowNodes(nodes) {
     if (metadata.deletionTimestamp === undefined || !isLive(spec.nodeName)) continue;
     await api.remove(`/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}?gracePeriodSeconds=0`);
   }
+  for (const job of await api.list('/apis/batch/v1/jobs')) {
+    if (isLive(job.spec.template.spec.nodeName) && !startedJobs.has(job.metadata.uid)) await startJob(job);
+  }
+}
+
+/** A hollow node has no image, so the Job's pod gets as far as under a kubelet that may not pull it. */
+async function startJob({ metadata: { name, namespace, uid }, spec: { template } }) {
+  const pods = `/api/v1/namespaces/${namespace}/pods`;
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name, uid, controller: true }];
+  await api.create(pods, { metadata: { ...template.metadata, name, ownerReferences }, spec: template.spec });
+  const state = { waiting: { reason: 'ErrImageNeverPull' } };
+  const containerStatuses = template.spec.containers.map(({ name, image }) => ({ name, image, state }));
+  await api.patch(`${pods}/${name}/status`, { status: { containerStatuses } });
+  startedJobs.add(uid);
 }

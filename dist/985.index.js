@@ -24861,11 +24861,13 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63412);
 /* harmony import */ var _core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53208);
 /* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32491);
-/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35461);
-/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38040);
-/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38110);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(39026);
+/* harmony import */ var _core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(46463);
+/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
+/* harmony import */ var _core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35461);
+/* harmony import */ var _notes_taints_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38040);
+/* harmony import */ var _go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38110);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(39026);
+
 
 
 
@@ -24886,25 +24888,25 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
     const isBack = plan.steps.some((step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done');
     const previous = upgrade.before.version ?? null;
     const restored = isBack ? previous : null;
-    const { mode, host: named, ignorePreflight = [] } = start.state.intent;
+    const { host: named, ignorePreflight = [] } = start.state.intent;
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .continuesOnApply */ .mq)(end)
+    const retry = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .continuesOnApply */ .mq)(end)
         ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`
-        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(mode === 'uncordon' ? (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz)(host.name) : command)}.`;
+        : `To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)((0,_core_state_run_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .runOf */ .ng)(start.state).kind === 'uncordon' ? (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz)(host.name) : command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
+    const restore = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeRestore */ .mZ)(end, { ...(0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .isSafeToRollBack */ .Xl)(host, upgrade) && previous !== null;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, previous, restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
-    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
+    const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeFaultOfHost */ .h1)(host, upgrade.release, previous);
     const kind = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(upgrade.release, previous ?? '') ? 'downgrade' : 'upgrade';
     let choices = fault === null ? [retry, wayBack] : [`${fault} ${retry}`];
     if (host.hasStaleMember)
         choices = [(0,_core_diagnosis_host_service_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseRejoinBefore */ .VL)(command, host)];
-    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_10__/* .isStoppedByTaint */ .$P)(plan))
+    if ((0,_notes_taints_js__WEBPACK_IMPORTED_MODULE_11__/* .isStoppedByTaint */ .$P)(plan))
         choices = [retry];
     if (kind === 'downgrade')
         choices = [`To retry, fix that and run ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(command)}.`];
@@ -24917,23 +24919,23 @@ function withFailedUpgrade(plan, upgrade, start, end, saved) {
 function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeWayBack */ .In)(facts, record, command);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeWayBack */ .In)(facts, record, command);
     if (own === undefined)
-        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeApplyAfterEdit */ .YI)()}`;
-    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedWayBack */ .N9)(facts).release]) : own;
-    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeApplyAfterEdit */ .YI)()}`;
+        return `declare the last one that worked, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeApplyAfterEdit */ .YI)()}`;
+    const previous = host.hasServer && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .isHalted */ .xx)(facts, own) ? (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .oldestOf */ .TW)([own, (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeApplyAfterEdit */ .YI)()}`;
     const hasNewerServer = facts.hosts.some((each) => each.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(previous, each.nodeVersion));
     if (!host.hasServer && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(each, previous));
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsOlderVersion */ .BE)(each) && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(each, previous));
         if (host.isInService && !isRestored)
-            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
-        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+            return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeTakingAgentsBack */ .Tb)(facts, command, [host, ...waiting], () => previous);
+        return `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
+        return (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .describeTakingAllBack */ .MV)(facts, command, host, previous);
     const halted = (0,_core_state_observed_last_applied_record_js__WEBPACK_IMPORTED_MODULE_6__/* .listReleases */ .tH)(facts.members.record?.haltedUpgrade);
     const isOnlyFailure = halted.every((each) => each === release || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .isOlderThan */ .UM)(previous, each));
-    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .declareAgain */ .bs)(host, previous)}${then}`;
+    return isOnlyFailure ? `revert its commit${then}` : `${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_12__/* .declareAgain */ .bs)(host, previous)}${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
     const backup = _core_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];

@@ -23,7 +23,6 @@ export interface UpgradeBaseline extends Baseline {
 
 /** What a run remembers of the workloads between its steps. */
 export class WorkloadWatch {
-  /** Admission has rejected the pod of a trial, and the run has said so. */
   wasTrialRejected = false;
   #baseline = NO_BASELINE;
   /** The releases that were installed since the baseline. Null until the run has decided on a stored one. */

@@ -11,6 +11,7 @@ import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { listReleases } from '#core/state/observed/last-applied-record.js';
 import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { runOf } from '#core/state/run-kind.js';
 import { continuesOnApply, isHalted, runsOlderVersion, runsVersion } from '#core/state/upgrade/progress.js';
 import { nextWayBack, recordedWayBack } from '#core/state/upgrade/way-back.js';
 import { isStoppedByTaint } from '../../notes/taints.js';
@@ -45,12 +46,12 @@ export function withFailedUpgrade(
   const previous = upgrade.before.version ?? null;
   const restored = isBack ? previous : null;
 
-  const { mode, host: named, ignorePreflight = [] } = start.state.intent;
+  const { host: named, ignorePreflight = [] } = start.state.intent;
   let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
   if (ignorePreflight.length > 0) command = { ...command, ignorePreflight };
   const retry = continuesOnApply(end)
     ? `Once the workloads are ready, the next apply continues. To continue sooner, run ${quoteCommands(command)}.`
-    : `To retry, fix that and run ${quoteCommands(mode === 'uncordon' ? uncordon(host.name) : command)}.`;
+    : `To retry, fix that and run ${quoteCommands(runOf(start.state).kind === 'uncordon' ? uncordon(host.name) : command)}.`;
 
   // A run that has taken the API down cannot read the record again, nor add its backup.
   const { isApiUp } = end.members;

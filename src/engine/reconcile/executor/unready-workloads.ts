@@ -28,7 +28,7 @@ export function failForWorkloads(result: StepResult, { facts, notes }: StepConte
   if (shortfalls === undefined) return { ...result, reason: `${result.reason} To continue regardless, ${goOn}.` };
 
   const found = facts.state.intent.maintenance && findBadRelease(facts, { releases: null, shortfalls });
-  if (found) notes.push({ code: 'bad-release', message: found.wayBack, hosts: found.hosts });
+  if (found) notes.push({ code: 'bad-release', message: found.fix, hosts: found.hosts });
   const advice = `${DESCRIBE_POD} The cause may be unrelated to this run. To continue regardless, ${goOn}.`;
   return { ...result, reason: `${result.reason} ${advice}` };
 }

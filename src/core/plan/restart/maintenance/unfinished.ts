@@ -82,7 +82,6 @@ export function describeUnfinished(
   request?: MaintenanceRequest,
 ): UnfinishedNotice {
   const { target, active } = record;
-  const snapshot = target === null ? record.snapshot : recordedWayBack(facts).backup;
   // An agent that has caught up out of turn stays in the record until the next run.
   const hasCaughtUp = (host: HostFacts): boolean =>
     host.name !== active?.host && host.isInService && runsVersion(host, target ?? '');
@@ -103,10 +102,7 @@ export function describeUnfinished(
     sentences.push('The commit has changed, so a playbook would also run on the finished nodes again.');
   const fault = findFaultOfHost(facts);
   if (fault !== null) sentences.push(fault);
-  const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
   const { text, remedy } = adviseOnRecord(facts, record, request);
-  if (snapshot !== null && !text.includes(snapshot))
-    sentences.push(`The ${backup} from before it began is ${snapshot}.`);
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { PROBLEM_CODES } from '#core/messages/problem.js';
-import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '#core/operations/refusal.js';
+import { NOTE_CODES } from '#core/operations/code-properties.js';
+import { REFUSAL_CODES } from '#core/operations/refusal.js';
 import { SOURCE_FILES } from '../helpers/source-imports.js';
 import { anchorsOf, read } from './markdown.js';
 
@@ -20,7 +21,7 @@ function listWarningCodes(): readonly string[] {
 }
 
 test('every code has one row, and there is no other row', () => {
-  const codes = new Set([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...STATUS_CODES, ...listWarningCodes()]);
+  const codes = new Set([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...listWarningCodes()]);
   expect(explained.toSorted()).toEqual([...codes].sort());
 });
 

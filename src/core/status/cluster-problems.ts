@@ -5,9 +5,10 @@ import { findBlockedRestarts, isHeldBack, withoutRestart } from '#core/diagnosis
 import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
 import { findOutdatedSettings } from '#core/diagnosis/cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
-import { finding, findingToAdvice } from '#core/diagnosis/finding.js';
+import { type ClusterFinding, finding, findingToAdvice } from '#core/diagnosis/finding.js';
 import { diagnoseCluster } from '#core/diagnosis/views/status.js';
 import { optionValue } from '#core/messages/option-names.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
 import { APPLY, quoteCommands, STATUS } from '#core/operations/remedy.js';
 import { badReleaseNotes } from '#core/plan/restart/maintenance/bad-release.js';
 import { maintenanceNotes } from '#core/plan/restart/maintenance/unfinished.js';
@@ -30,8 +31,8 @@ import { lacksJoinUrl } from './readings.js';
 import type { ClusterReadings } from './status-json.js';
 
 /**
- * `facts` is what any run observes. `evidence` is what only a status collects, such as the lock and the snapshots, and
- * `readings` is the summary of both that the report shows.
+ * `facts` is what any run observes. `evidence` is what a status collects besides, such as the lock and the snapshots,
+ * and `readings` is the summary of both that the report shows.
  */
 export function findClusterProblems(
   facts: Facts,
@@ -43,21 +44,22 @@ export function findClusterProblems(
     ...checkLock(facts, readings, evidence),
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
-    ...checkOwnPod(facts, evidence),
-    ...checkGeneralConditions(facts),
+    ...toErrors('runs-on-node', findOwnPod(facts, evidence.runsOn ?? [])).map(asWarning),
+    // Conditions such as a Node that the inventory does not list, a wrong clock or an expiring certificate.
+    ...diagnoseCluster(facts, 'always'),
     ...checkSnapshotAge(facts, readings, evidence),
     ...checkPlaybook(facts),
     ...checkApplyRecord(facts, readings),
     ...checkAdoption(facts, readings),
     ...checkUnfinishedMaintenance(facts, evidence),
-    ...checkVersions(facts, evidence),
-    ...checkSettings(facts),
+    ...toErrors('version-skew', findAgentsAhead(facts)),
+    ...toErrors('version-differs', findVersionDifferences(facts, evidence.versions)).map(asWarning),
+    ...toErrors('settings-outdated', findOutdatedSettings(facts)).map(asWarning),
   ];
   const blocked = readings.enabled ? findBlockedRestarts(facts, problems) : [];
-  const warnings = blocked.map((found) => warning('preflight', found.hosts, findingToAdvice(found).text));
   const reduce = (problem: Fault): Fault =>
     isHeldBack(facts, problem, blocked) ? { ...problem, advice: withoutRestart(problem.advice) } : problem;
-  return [...warnings, ...problems.map(reduce)];
+  return [...toErrors('preflight', blocked).map(asWarning), ...problems.map(reduce)];
 }
 
 function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }: StatusEvidence): readonly Fault[] {
@@ -79,14 +81,8 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }:
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
 }
 
-function checkOwnPod(facts: Facts, { runsOn = [] }: StatusEvidence): readonly Fault[] {
-  return findOwnPod(facts, runsOn).map((found) => warning('runs-on-node', found.hosts, findingToAdvice(found).text));
-}
-
-/** Reports conditions such as a Node that the inventory does not list, a wrong clock or an expiring certificate. */
-function checkGeneralConditions(facts: Facts): readonly Fault[] {
-  // The second argument selects a group of conditions from the table in core/diagnosis/views/status.ts.
-  return diagnoseCluster(facts, 'always');
+function toErrors(code: NoteCode, findings: readonly ClusterFinding[]): readonly Fault[] {
+  return findings.map((found) => errorFromAdvice(code, found.hosts, findingToAdvice(found)));
 }
 
 /**
@@ -115,7 +111,7 @@ function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterRea
 function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings): readonly Fault[] {
   if (lastApplied.state === 'unknown') return [];
   if (!enabled) return checkFilesAfterTurningOff(facts);
-  const guardWarnings = checkInactiveGuards(facts);
+  const guardWarnings = diagnoseCluster(facts, 'adoption');
   const isAdoptionRecorded = lastApplied.state === 'found';
   // A first apply installs the guards, but records the adoption only once they are active, which may take a rollout.
   // Until then, the operator needs the advice on that rollout, because another plain apply would change nothing.
@@ -167,28 +163,9 @@ function checkJoinUrls(facts: Facts): readonly Fault[] {
   return [{ code: 'guards-not-in-force', severity: 'warning', hosts: namesOf(affected), advice }];
 }
 
-/** The group `adoption` has a single condition, which is that the guards of some hosts are inactive. */
-function checkInactiveGuards(facts: Facts): readonly Fault[] {
-  return diagnoseCluster(facts, 'adoption');
-}
-
 /** Warns of a `restart` or an `upgrade` that was begun and not finished. */
 function checkUnfinishedMaintenance(facts: Facts, { damage = null }: StatusEvidence): readonly Fault[] {
   const badRelease = badReleaseNotes(facts, damage);
   if (badRelease.length > 0) return badRelease.map(errorFromNotice);
   return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
-}
-
-function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fault[] {
-  const differences = findVersionDifferences(facts, versions);
-  return [
-    ...findAgentsAhead(facts).map((found) => errorFromAdvice('version-skew', found.hosts, findingToAdvice(found))),
-    ...differences.map((found) => warning('version-differs', found.hosts, findingToAdvice(found).text)),
-  ];
-}
-
-function checkSettings(facts: Facts): readonly Fault[] {
-  return findOutdatedSettings(facts).map((found) =>
-    asWarning(errorFromAdvice('settings-outdated', found.hosts, findingToAdvice(found))),
-  );
 }

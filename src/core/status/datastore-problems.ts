@@ -14,6 +14,7 @@ import { error, errorFromAdvice, type Fault, warning } from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 
 /** k3s saves a snapshot every twelve hours by default. */
+const DEFAULT_SCHEDULE = '0 */12 * * *';
 const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
 const QUOTA_WARNING_RATIO = 0.8;
 
@@ -82,7 +83,7 @@ function checkSnapshotDirectory(
   { missingSnapshotDir, snapshots }: DatastoreEvidence,
 ): readonly Fault[] {
   const { name } = host;
-  if (missingSnapshotDir !== undefined && host.isUp('server')) {
+  if (missingSnapshotDir !== undefined && host.isUp('server') && scheduleOf(host) !== null) {
     const message =
       `${name} cannot save snapshots: its etcd-snapshot-dir ${missingSnapshotDir} does not exist, ` +
       'and k3s does not create it. Mount it, or run:';
@@ -95,13 +96,26 @@ function checkSnapshotDirectory(
   return [error('unknown-state', [name], `${cause} Fix that, or correct its etcd-snapshot-dir.`)];
 }
 
-/** Warns if no server has a snapshot of the last day. */
+/** The schedule of snapshots with which k3s last started on the server; null if it saves none. */
+function scheduleOf({ node }: HostFacts): string | null {
+  const flagValue = (name: string): string | undefined => node?.flags?.findLast(({ flag }) => flag === name)?.value;
+  if (/^[t1]/i.test(flagValue('etcd-disable-snapshots') ?? '')) return null;
+  return flagValue('etcd-snapshot-schedule-cron') ?? DEFAULT_SCHEDULE;
+}
+
+/** Warns if no server has a snapshot of the last day, although k3s should have saved one. */
 export function checkSnapshotAge(
   facts: Facts,
   { snapshot }: ClusterReadings,
   evidence: StatusEvidence,
 ): readonly Fault[] {
-  const server = facts.hosts.find((host) => host.isHealthyVoter);
+  // A new cluster has no snapshot until the schedule's first turn.
+  const isNew = ({ node }: HostFacts): boolean =>
+    snapshot.state === 'none' &&
+    evidence.now - Date.parse(node?.readinessSince ?? '') <= SNAPSHOT_MAX_AGE_SECONDS * 1000;
+  const server = facts.hosts.find(
+    (host) => host.isHealthyVoter && scheduleOf(host) === DEFAULT_SCHEDULE && !isNew(host),
+  );
   const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
   // A server whose snapshots could not be listed, such as one that is asleep, may have the newest snapshot.
   const areAllListed = estimateMembership(facts).expected.every(

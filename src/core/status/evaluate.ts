@@ -4,9 +4,6 @@
 // For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
 // both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
 
-import { listHostsWithoutLogin } from '#core/diagnosis/cluster/no-login.js';
-import { listHostsWithOrphanedGuards } from '#core/diagnosis/outage/orphaned-guards.js';
-import { blocksEveryRun } from '#core/diagnosis/situation.js';
 import { isWritingCommand } from '#core/operations/remedy.js';
 import type { PlanInput } from '#core/plan/inputs/plan-inputs.js';
 import { type NextApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
@@ -15,17 +12,13 @@ import type { ClusterState } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
 import { type CheckedCandidate, toPublishedCandidate } from './candidates.js';
-import { findClusterProblems } from './cluster-problems.js';
-import { errorFromInventory, type Fault, toStatusProblem } from './fault.js';
-import { findHostProblem } from './host-problems.js';
-import { checkLeftoverVolumes } from './leftover-volumes.js';
-import { checkLostHostList } from './lost-hosts/obsolete-entries.js';
-import { findLeavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
-import { findWorkloadProblems } from './pods.js';
+import { type Fault, toStatusProblem } from './fault.js';
+import { findFaults } from './find-faults.js';
+import { withEachFixOnce } from './planned-fixes.js';
 import { checkLeftoverKeys } from './purge-keys/leftover-keys.js';
 import { readClusterValues, readHostStatus } from './readings.js';
 import { explainBySituation, findSituation } from './situation.js';
-import type { ClusterReadings, ClusterStatus } from './status-json.js';
+import type { ClusterStatus } from './status-json.js';
 
 /** `state` treats every cluster as enabled, so that its hosts are observed. `input` says whether it really is. */
 export function evaluateStatus(
@@ -42,7 +35,7 @@ export function evaluateStatus(
   // 1. Find the problems, with the fixes that the next apply would make or ask for.
   const isSwap = evidence.lock.kind === 'known' && evidence.lock.value.isSwap;
   const apply = planNextApply(input, state, readings.lock.state === 'held' && !isSwap);
-  const found = findProblems(facts, readings, evidence, apply);
+  const found = findFaults(facts, readings, evidence, apply);
   const situation = findSituation(apply, evidence);
   const hasError = found.some(({ severity }) => severity === 'error');
   const healthy = readings.quorum === true && !hasError && situation?.kind !== 'slow-api';
@@ -69,51 +62,6 @@ export function evaluateStatus(
     problems: [...errors, ...warnings].map(toStatusProblem),
   };
   return { status, apply };
-}
-
-function findProblems(
-  facts: Facts,
-  readings: ClusterReadings,
-  evidence: StatusEvidence,
-  apply: NextApply,
-): readonly Fault[] {
-  const { cluster } = facts.state.desired;
-  // The planner's fixes are of use only if an apply could run.
-  const canApply = readings.enabled && (apply.situation === null || !blocksEveryRun(apply.situation));
-  const ofCluster = cluster.valid
-    ? findClusterProblems(facts, readings, evidence)
-    : cluster.problems.map(errorFromInventory);
-  return [
-    ...ofCluster.map((problem) => (canApply ? withPlannedStarts(problem, apply) : problem)),
-    ...findProblemsOfHosts(facts, readings, apply, canApply),
-    ...findWorkloadProblems(facts, evidence.workloads),
-    ...checkLeftoverVolumes(facts, evidence),
-    ...checkLostHostList(facts),
-  ];
-}
-
-/** At most one problem for each host. */
-function findProblemsOfHosts(
-  facts: Facts,
-  readings: ClusterReadings,
-  apply: NextApply,
-  canApply: boolean,
-): readonly Fault[] {
-  if (!facts.state.desired.cluster.valid || facts.hosts.length === 0) return [];
-  // If every login has failed, one problem of the cluster covers all hosts.
-  if (listHostsWithoutLogin(facts).length > 0) return [];
-  // If only the guards are left of a cluster, as after an uninstall, the problems of its hosts would bury that cause.
-  if (listHostsWithOrphanedGuards(facts).length > 0) return [];
-  const problems = facts.hosts.flatMap((host) => {
-    // A host that reports another's node name puts that one in doubt too, so it keeps its error even while it leaves.
-    const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
-    if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(facts, host, apply) ?? [];
-    const problem = findHostProblem(facts, readings, host);
-    if (problem === null) return [];
-    return canApply ? withPlannedFix(problem, host, apply) : problem;
-  });
-  // Two hosts with exchanged addresses have the same problem.
-  return [...new Map(problems.map((each) => [`${each.hosts.toSorted()} ${each.advice.text}`, each])).values()];
 }
 
 /**

@@ -1,10 +1,9 @@
 import { type Warning, withLocation } from '#core/messages/problem.js';
 import { type Advice, advise } from '#core/operations/advice.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
 import { type Note, noticeAsAdvice, type Refusal } from '#core/operations/refusal.js';
 import { formatActionCommands, type RemedyAction } from '#core/operations/remedy.js';
 import type { StatusProblem } from './status-json.js';
-
-type Code = StatusProblem['code'];
 
 /**
  * A problem while the status is being evaluated. Its advice still has the cause apart from the fix, so that a later
@@ -21,37 +20,26 @@ export function toStatusProblem({ code, severity, hosts, advice, symptom }: Faul
 }
 
 /** An error whose message is followed by the commands of `actions`. */
-export function error(
-  code: Code,
-  hosts: readonly string[],
-  message: string,
-  ...actions: readonly RemedyAction[]
-): Fault {
-  return errorFromAdvice(code, hosts, advise(message, ...actions));
+export function error(code: NoteCode, hosts: readonly string[], text: string, ...actions: RemedyAction[]): Fault {
+  return errorFromAdvice(code, hosts, advise(text, ...actions));
 }
 
-/** A warning whose message is followed by the commands of `actions`. */
-export function warning(
-  code: Code,
-  hosts: readonly string[],
-  message: string,
-  ...actions: readonly RemedyAction[]
-): Fault {
-  return asWarning(error(code, hosts, message, ...actions));
+export function warning(...args: Parameters<typeof error>): Fault {
+  return asWarning(error(...args));
 }
 
 export function asWarning(fault: Fault): Fault {
   return { ...fault, severity: 'warning' };
 }
 
-export function errorFromAdvice(code: Code, hosts: readonly string[], advice: Advice): Fault {
+export function errorFromAdvice(code: NoteCode, hosts: readonly string[], advice: Advice): Fault {
   return { code, severity: 'error', hosts, advice };
 }
 
 export function errorFromNotice(notice: Refusal | Note): Fault {
-  return errorFromAdvice(notice.code, notice.hosts, noticeAsAdvice(notice));
+  return { code: notice.code, severity: 'error', hosts: notice.hosts, advice: noticeAsAdvice(notice) };
 }
 
-export function errorFromInventory(problem: Warning & { readonly code: Code }): Fault {
-  return error(problem.code, problem.hosts, withLocation(problem));
+export function errorFromInventory(problem: Warning & { readonly code: Fault['code'] }): Fault {
+  return { code: problem.code, severity: 'error', hosts: problem.hosts, advice: advise(withLocation(problem)) };
 }

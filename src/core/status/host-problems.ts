@@ -25,7 +25,7 @@ export function findHostProblem(facts: Facts, readings: ClusterReadings, host: H
   const runningRestart = checkCommandDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
   if (runningRestart === undefined) return problem;
   const advice = withCause(`${host.name} is out of service.`, noticeAsAdvice(runningRestart));
-  return errorFromAdvice(runningRestart.code, runningRestart.hosts, advice);
+  return errorFromAdvice('maintenance-pending', runningRestart.hosts, advice);
 }
 
 /**

@@ -8,6 +8,7 @@ import { describeSlowApi } from '#core/diagnosis/cluster/unknown-state.js';
 import { RETRY_LATER } from '#core/diagnosis/finding.js';
 import { blocksEveryRun, causeOnly, dependsOnCommit, type Situation } from '#core/diagnosis/situation.js';
 import { withCause } from '#core/operations/advice.js';
+import { propertiesOf } from '#core/operations/code-properties.js';
 import type { NextApply } from '#core/plan/next-apply/plan-next-apply.js';
 import type { Facts } from '#core/state/facts.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
@@ -29,29 +30,6 @@ export function findSituation(apply: NextApply, { workloads }: StatusEvidence): 
   const isHeldUp = apply.isClusterBlocked && !blocksEveryRun(situation);
   return isHeldUp ? null : situation;
 }
-
-/** The warnings that a change causes by itself until it is complete. */
-const TRANSIENT_WARNINGS: readonly Fault['code'][] = [
-  'left-cordoned',
-  'leftover-volumes',
-  'leftover-keys',
-  'restart-pending',
-  'guards-not-in-force',
-  'unlisted-node',
-  'unreachable',
-  'obstacle',
-  'no-token',
-];
-/** The errors that no change of roles causes, whichever host has them. */
-const INDEPENDENT_ERRORS: readonly Fault['code'][] = ['two-identities', 'certificate-expired', 'etcd-alarm'];
-/** What a status finds by comparing the whole cluster with the inventory. */
-const INVENTORY_DIFFERENCES: readonly Fault['code'][] = [
-  'ghost-member',
-  'unlisted-node',
-  'version-differs',
-  'settings-outdated',
-  'restart-pending',
-];
 
 /** Returns the situation as a problem, followed by the other problems, of which it may replace the fixes. */
 export function explainBySituation(situation: Situation, problems: readonly Fault[], facts: Facts): readonly Fault[] {
@@ -77,6 +55,7 @@ function reduceToCause(problem: Fault, situation: Situation): Fault | null {
 }
 
 function isSymptom({ code, severity, hosts }: Fault, situation: Situation): boolean {
+  const { isTransient = false, isIndependent, comparesInventory } = propertiesOf({ code });
   const isOnInvolvedHost = hosts.some((name) => situation.hosts.includes(name));
   switch (situation.kind) {
     case 'slow-api':
@@ -88,13 +67,13 @@ function isSymptom({ code, severity, hosts }: Fault, situation: Situation): bool
     case 'stale-commit':
     case 'invalid-edit':
       // A problem that names more than two hosts concerns the whole cluster, rather than a host that differs.
-      return INVENTORY_DIFFERENCES.includes(code) || (isOnInvolvedHost && hosts.length <= 2);
+      return comparesInventory || (isOnInvolvedHost && hosts.length <= 2);
     default:
       // The remaining situations are the stages of a change that is not complete.
       if (code === 'locked') return situation.kind === 'in-progress';
       if (code === 'restart-pending') return true;
-      if (INDEPENDENT_ERRORS.includes(code)) return false;
-      return isOnInvolvedHost && (severity === 'error' || TRANSIENT_WARNINGS.includes(code));
+      if (isIndependent) return false;
+      return isOnInvolvedHost && (severity === 'error' || isTransient);
   }
 }
 

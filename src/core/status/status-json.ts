@@ -5,7 +5,8 @@ import type { Situation } from '#core/diagnosis/situation.js';
 import type { Datastore, Role } from '#core/fleet/fleet.js';
 import type { WordedDiagnostic } from '#core/messages/diagnostic.js';
 import type { ProblemCode } from '#core/messages/problem.js';
-import type { NoteCode, RefusalCode, StatusCode } from '#core/operations/refusal.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
+import type { RefusalCode } from '#core/operations/refusal.js';
 import type { FixCommand, Remedy } from '#core/operations/remedy.js';
 import type { Relation } from '#core/state/cluster-state.js';
 import type { MemberState } from '#core/state/etcd/members.js';
@@ -84,7 +85,7 @@ export interface Candidate {
   readonly findings: readonly { readonly code: string; readonly blocks: boolean; readonly message: string }[];
 }
 
-export interface StatusProblem extends WordedDiagnostic<StatusCode | RefusalCode | NoteCode | ProblemCode> {
+export interface StatusProblem extends WordedDiagnostic<RefusalCode | NoteCode | ProblemCode> {
   /** An error makes the cluster unhealthy. */
   readonly severity: 'error' | 'warning';
   /** If there are any, the message ends with their introduction instead of a fix. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { NOTE_CODES, REFUSAL_CODES } from '#core/operations/refusal.js';
+import { NOTE_CODES } from '#core/operations/code-properties.js';
+import { REFUSAL_CODES } from '#core/operations/refusal.js';
 import { APPLY, remedyOf } from '#core/operations/remedy.js';
 import { buildDocument } from '#core/report/document.js';
 import { LIMITS, toMarkdown } from '#core/report/formats/markdown.js';

@@ -50,7 +50,7 @@ test('the severity rises with each machine that goes down', async () => {
   expect(await drift(session, 1, withNode('n3', { ready: true }))).toMatchObject(
     rated('error', /^The server n3 does not answer SSH, but its Node is still Ready\. If .*move n3 n4 --lost/),
   );
-  expect(await drift(session, 1, withNode('n3', { notReadySince: '2026-02-28T04:30:00Z' }))).toMatchObject({
+  expect(await drift(session, 1, withNode('n3', { readinessSince: '2026-02-28T04:30:00Z' }))).toMatchObject({
     ...rated('degraded', /^The server n3 has been down for 31 hours\. The cluster has no fault tolerance left/),
     servers: ['n3'],
   });

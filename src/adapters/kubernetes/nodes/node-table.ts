@@ -57,7 +57,7 @@ export function parseNodeRow(
     criticalFlags: parseServerArgs(text(NODE_ARGS)),
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready,
-    notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),
+    readinessSince: text(condition('Ready', 'lastTransitionTime')) ?? undefined,
     unschedulable: text('.spec.unschedulable') === 'true',
     cordonedBy: text(annotation(CORDON)),
     isVoter: isVoter === null ? null : isVoter === 'True',

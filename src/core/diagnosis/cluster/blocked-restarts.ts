@@ -5,6 +5,7 @@
 
 import { isUpgradeSettingInEffect } from '#core/fleet/diff/version-edits.js';
 import { type Advice, advise } from '#core/operations/advice.js';
+import { propertiesOf } from '#core/operations/code-properties.js';
 import type { Facts } from '#core/state/facts.js';
 import { hasUpgradeFailed, isHalted, runsOlderVersion } from '#core/state/upgrade/progress.js';
 import { firstSentence } from '#core/text/sentences.js';
@@ -15,10 +16,10 @@ interface Work {
   readonly hosts: readonly string[];
 }
 
-/** Whether the advice on this note or problem is to restart its hosts. After a failed upgrade, it has a way back too. */
+/** Whether the advice on this problem is to restart its hosts. After a failed upgrade, it has a way back too. */
 function awaitsRestart(facts: Facts, { code, hosts }: Work): boolean {
   if (code === 'maintenance-pending') return !hasUpgradeFailed(facts);
-  if (code !== 'version-differs') return ['restart-pending', 'guards-not-in-force', 'settings-outdated'].includes(code);
+  if (code !== 'version-differs') return propertiesOf({ code }).fixedBy !== undefined;
   return hosts
     .flatMap((name) => facts.host(name) ?? [])
     .every((host) => runsOlderVersion(host) && !isHalted(facts, host.declaredVersion));
@@ -27,7 +28,7 @@ function awaitsRestart(facts: Facts, { code, hosts }: Work): boolean {
 /** Follows the fix for work that is waiting. The command for that work is advised only once it would pass. */
 export const CHECK_AGAIN = 'After that, run this check again for the next command.';
 
-/** `reported` are the notes or problems that have been found otherwise. */
+/** `reported` are the problems that have been found otherwise. */
 export function findBlockedRestarts(facts: Facts, reported: readonly Work[]): readonly ClusterFinding[] {
   const isAutomatic = isUpgradeSettingInEffect(facts.state.desired.cluster);
   const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
@@ -51,7 +52,7 @@ function isPinned(facts: Facts, name: string): boolean {
 
 /** Whether one of the `blocked` findings stands in the way of this work. One without a host concerns any upgrade. */
 export function isHeldBack(facts: Facts, work: Work, blocked: readonly ClusterFinding[]): boolean {
-  const isUpgrade = work.code === 'version-differs' || work.code === 'maintenance-pending';
+  const isUpgrade = propertiesOf(work).fixedBy === 'upgrade';
   const concerns = ({ hosts }: ClusterFinding): boolean =>
     hosts.length === 0 ? isUpgrade : hosts.some((name) => work.hosts.includes(name));
   return blocked.some(concerns) && awaitsRestart(facts, work);

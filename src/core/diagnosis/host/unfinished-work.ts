@@ -1,5 +1,5 @@
 import { APPLY } from '#core/operations/remedy.js';
-import { currentMaintenance } from '#core/state/restart/maintenance-progress.js';
+import { hasTurn } from '#core/state/restart/maintenance-progress.js';
 import { finding, type HostDetector } from '../finding.js';
 
 // What an interrupted run, a repair or an earlier release has left to do on a host that otherwise works.
@@ -16,14 +16,10 @@ export const removalRequested: HostDetector = (_facts, { name, isMember, node })
   return finding(`The removal of ${name} from etcd has been requested.`, RESUME, APPLY);
 };
 
-export const leftCordoned: HostDetector = (facts, { name, isCordonedByUs }) => {
-  if (!isCordonedByUs) return null;
+export const leftCordoned: HostDetector = (facts, host) => {
   // An unfinished restart or upgrade has a report of its own, which covers the cordon of the node in progress.
-  const maintenance = currentMaintenance(facts);
-  const inProgress =
-    maintenance?.active?.host ?? maintenance?.pending.find((each) => facts.host(each)?.current != null);
-  if (name === inProgress) return null;
-  return finding(`fleet-role has cordoned ${name}.`, RESUME, APPLY);
+  if (!host.isCordonedByUs || hasTurn(facts, host)) return null;
+  return finding(`fleet-role has cordoned ${host.name}.`, RESUME, APPLY);
 };
 
 export const readableSecret: HostDetector = (_facts, { name, current }) => {

@@ -70,8 +70,8 @@ function describeDoubt({ state }: Facts, host: HostFacts): string | null {
 
 function describeDown(node: NodeObservation | undefined, now = Number.NaN): string {
   // This is NaN if either time is unknown, and the text then gives no duration.
-  const seconds = (now - Date.parse(node?.notReadySince ?? '')) / 1000;
-  return seconds >= 60 ? `has been down for ${formatAge(seconds)}` : 'is down';
+  const seconds = (now - Date.parse(node?.readinessSince ?? '')) / 1000;
+  return seconds >= 60 && !node?.ready ? `has been down for ${formatAge(seconds)}` : 'is down';
 }
 
 /** Continues the words "The cluster", given how many more servers may fail. */

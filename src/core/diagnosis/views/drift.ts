@@ -1,5 +1,6 @@
 import { inlineCommands } from '#core/operations/advice.js';
-import { type Note, type NoteCode, noticeAsAdvice, type Refusal } from '#core/operations/refusal.js';
+import { propertiesOf } from '#core/operations/code-properties.js';
+import { type Note, noticeAsAdvice, type Refusal } from '#core/operations/refusal.js';
 import { APPLY } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
 import { listTakenOutHosts } from '#core/state/drain.js';
@@ -8,10 +9,7 @@ import type { Facts } from '#core/state/facts.js';
 import { isDeferred } from '#core/state/lost-hosts/absence.js';
 import { formatList, listOf, namesOf } from '#core/text/lists.js';
 import { firstSentence } from '#core/text/sentences.js';
-import { findBlockedRestarts, isHeldBack, withoutRestart } from '../cluster/blocked-restarts.js';
 import { listHostsWithoutLogin } from '../cluster/no-login.js';
-import { findOutdatedSettings } from '../cluster/settings.js';
-import { findAgentsAhead, findVersionDifferences } from '../cluster/versions.js';
 import { describeTakenOut } from '../drain.js';
 import { finding, findingToNotice } from '../finding.js';
 import { type FailedVoterSummary, summarizeFailedVoters } from '../lost-hosts/failed-voters.js';
@@ -71,22 +69,12 @@ export function withSituation(
   };
 }
 
-/** Puts what would refuse a waiting or automatic restart ahead of the notes, which then do not advise that restart. */
-export function withBlockedRestarts(facts: Facts, notes: readonly Note[]): readonly Note[] {
-  const blocked = findBlockedRestarts(facts, notes);
-  const reduce = (note: Note): Note =>
-    isHeldBack(facts, note, blocked) ? { ...note, ...inlineCommands(withoutRestart(noticeAsAdvice(note))) } : note;
-  return [...blocked.map((each): Note => findingToNotice('preflight', each)), ...notes.map(reduce)];
-}
-
-/** An apply ends with its rollout, so an apply that has not finished also explains these notes. */
-const ROLLOUT_NOTES: readonly string[] = ['restart-pending', 'guards-not-in-force'];
-
 /** Removes the fix from a refusal or a note, if the situation's fix has to come first. */
 function deferToSituation<T extends Refusal | Note>(notice: T, situation: Situation): T {
   if (situation.kind !== 'stale-commit') {
+    // An apply ends with its rollout, so an apply that has not finished explains that too.
     const isExplained =
-      notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
+      notice.hosts.some((name) => situation.hosts.includes(name)) || propertiesOf(notice).fixedBy === 'rollout';
     return isExplained ? asSymptom(notice, situation) : notice;
   }
   if (notice.code === 'base-unreadable') return asSymptom(notice, situation);
@@ -135,7 +123,7 @@ function rateFailedVoters({ hasQuorum, down, text, names }: FailedVoterSummary):
 /** One sentence for each node that is taken out, and one for each other kind of pending work. */
 function describePendingWork(facts: Facts, notes: readonly Note[]): readonly string[] {
   const sentences = listTakenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`);
-  for (const [work, group] of Map.groupBy(notes, ({ code }) => PENDING[code])) {
+  for (const [work, group] of Map.groupBy(notes, describeWork)) {
     if (work === undefined) continue;
     // An upgrade can be unfinished although every node has had its turn.
     const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
@@ -144,17 +132,10 @@ function describePendingWork(facts: Facts, notes: readonly Note[]): readonly str
   return sentences;
 }
 
-/** Work that the operator may have postponed on purpose. */
-const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
-  preflight: 'The next restart or upgrade would be refused',
-  'version-differs': 'k3s is not at the declared version',
-  'settings-outdated': 'A declared k3s setting is not in effect',
-  'restart-pending': 'A rollout is pending',
-  'guards-not-in-force': 'A rollout is pending',
-  'hosts-headscale': 'A restart by hand is pending',
-  'maintenance-pending': 'A restart or upgrade is unfinished',
-  'certificate-expiring': "k3s's certificates expire soon",
-};
+function describeWork(note: Note): string | undefined {
+  const { nightly } = propertiesOf(note);
+  return typeof nightly === 'object' ? nightly?.pending : undefined;
+}
 
 function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRating {
   const { expected, datastore } = estimateMembership(facts);
@@ -181,7 +162,7 @@ export function isUnapplied({ code }: Note): boolean {
 
 /** Such a note fails a drift check although no step is due. */
 export function failsDriftCheck(note: Note): boolean {
-  return isUnapplied(note) || note.code === 'bad-release' || note.code === 'version-skew';
+  return isUnapplied(note) || note.isError === true;
 }
 
 /**
@@ -195,16 +176,11 @@ export function buildDriftNotes(latest: Facts, commit: string, changed: readonly
     const invalid = finding(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
     return [findingToNotice('not-applied', { ...invalid, hosts: [] })];
   }
-  const differences = [
-    ...findAgentsAhead(latest).map((each): Note => findingToNotice('version-skew', each)),
-    ...findVersionDifferences(latest).map((each): Note => findingToNotice('version-differs', each)),
-    ...findOutdatedSettings(latest).map((each): Note => findingToNotice('settings-outdated', each)),
-  ];
-  if (changed.length === 0) return differences;
+  if (changed.length === 0) return [];
   const unapplied = finding(
     `${inventory} changes ${changed.toSorted().join(', ')}.`,
     'Apply the change before you run your playbook. If no apply is about to start, run:',
     APPLY,
   );
-  return [findingToNotice('not-applied', { ...unapplied, hosts: changed }), ...differences];
+  return [findingToNotice('not-applied', { ...unapplied, hosts: changed })];
 }

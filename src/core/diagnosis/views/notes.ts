@@ -1,4 +1,5 @@
-import type { Note, NoteCode } from '#core/operations/refusal.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
+import type { Note } from '#core/operations/refusal.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { rolloutScope } from '#core/state/restart/rollout.js';

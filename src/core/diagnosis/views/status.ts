@@ -1,6 +1,6 @@
 import type { Diagnostic } from '#core/messages/diagnostic.js';
 import type { Advice } from '#core/operations/advice.js';
-import type { NoteCode, RefusalCode, StatusCode } from '#core/operations/refusal.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
 import { listUnseenHosts } from '#core/state/adoption.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
@@ -31,7 +31,7 @@ import { findingToAdvice } from '../finding.js';
  */
 type Stage = 'access' | 'health' | 'leftover';
 
-interface StatusRow extends Pick<Diagnostic<StatusCode | RefusalCode | NoteCode>, 'code'> {
+interface StatusRow extends Pick<Diagnostic<NoteCode>, 'code'> {
   readonly severity: 'error' | 'warning';
 }
 

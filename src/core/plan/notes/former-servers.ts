@@ -1,7 +1,8 @@
 // Says what becomes of the cluster's keys on a server that is demoted or removed. `facts` precedes the steps.
 
 import { manualLink } from '#core/messages/manual.js';
-import type { Note, NoteCode } from '#core/operations/refusal.js';
+import type { NoteCode } from '#core/operations/code-properties.js';
+import type { Note } from '#core/operations/refusal.js';
 import { purgeKeys, quoteCommands } from '#core/operations/remedy.js';
 import type { Step } from '#core/operations/step.js';
 import { listHostsOfSelectedSteps } from '#core/operations/step-properties.js';

@@ -51,8 +51,8 @@ export type Pressure = (typeof PRESSURES)[number];
 
 export interface NodeObservation {
   readonly ready: boolean;
-  /** When the Ready condition of a Node that is not Ready last changed, in ISO 8601. */
-  readonly notReadySince?: string | undefined;
+  /** When the Ready condition last changed, in ISO 8601. */
+  readonly readinessSince?: string | undefined;
   /** The pressure conditions that hold, if any does. */
   readonly pressures?: readonly Pressure[] | undefined;
   readonly unschedulable: boolean;

@@ -29,6 +29,12 @@ export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
   return record && request && isRecordOf(record, request) ? record : null;
 }
 
+/** Whether it is this node's turn in an unfinished restart or upgrade, whose next run lifts any cordon there. */
+export function hasTurn(facts: Facts, { name }: HostFacts): boolean {
+  const record = currentMaintenance(facts);
+  return name === (record?.active?.host ?? record?.pending.find((each) => facts.host(each)?.current != null));
+}
+
 /** The time until which another run's command may be changing the active host; null if none can be. */
 export function openDeadline(facts: Facts): number | null {
   const { active, usesCommand } = currentMaintenance(facts) ?? {};

@@ -1,11 +1,12 @@
 // A drift check makes two comparisons. It compares the hosts with the last applied commit, and any step that this would
-// need is drift. It also compares that commit with the head, and reports an edit that has not been applied yet.
+// need is drift. It also compares that commit with the head, and reports an edit that has not been applied yet. To that
+// it adds the faults that a status would find.
 //
 // For example, an operator has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has
 // a step that starts n2, and a note about the edit of n4.
 
 import { isCommitStale } from '#core/diagnosis/cluster/stale-commit.js';
-import { buildDriftNotes, rateDrift, withBlockedRestarts, withSituation } from '#core/diagnosis/views/drift.js';
+import { buildDriftNotes, rateDrift, withSituation } from '#core/diagnosis/views/drift.js';
 import { NO_BASE, type PlanInput, planInputs } from '#core/plan/inputs/plan-inputs.js';
 import { makePlan } from '#core/plan/make-plan.js';
 import { asPlainApply, type NextApply, planNextApply } from '#core/plan/next-apply/plan-next-apply.js';
@@ -19,14 +20,19 @@ import { Scope } from '#core/preflight/scope.js';
 import type { Intent } from '#core/state/cluster-state.js';
 import { Facts } from '#core/state/facts.js';
 import type { FailedCheck, FutureChange } from '#core/state/observed/forecast.js';
+import { unknown } from '#core/state/observed/known.js';
+import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
+import { withFaults } from '#core/status/find-faults.js';
 import { type Assessment, type AssessOptions, assess, factsOf } from '../assess/assess.js';
 import { hasUncommittedEdit } from '../assess/base-commit.js';
 import type { Clients } from '../clients.js';
 import { findReplacements } from '../lost-hosts/replacements.js';
-import { readDamage } from '../observe/damage.js';
 import { readExitLines } from '../observe/exit-lines.js';
+import { probeAfterElection } from '../observe/leaderless.js';
 import { withForecast } from '../preflight/forecast.js';
 import { planWithPreflight, runPreflight } from '../preflight/run-checks.js';
+import { readClusterEvidence } from '../status/read-status.js';
+import { withSharedQueries } from '../status/shared-queries.js';
 
 type History = Pick<AssessOptions, 'repository' | 'fleets'>;
 
@@ -53,28 +59,51 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   const notes = [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes];
   plan = { ...plan, notes, unconfirmed: findUnconfirmedHosts(factsAtHead) };
 
-  if (clients === undefined) return { ...plan, drift: rateDrift(facts, plan) };
+  if (clients === undefined)
+    return { ...plan, drift: rateDrift(facts, { ...plan, notes: withFaults(plan, factsAtHead, UNREAD) }) };
 
-  const badRelease = badReleaseNotes(factsAtHead, await readDamage(factsAtHead, clients));
-  if (badRelease.length > 0)
-    plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
-
+  const shared = withSharedQueries(clients, facts);
+  const evidence = await readEvidence(factsAtHead, shared);
   const isWaiting = isUpgradeDue(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
   const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
-  let state = await withForecast((apply === null ? factsAtHead : factsOf(apply)).state, clients);
+  let state = await withForecast((apply === null ? factsAtHead : factsOf(apply)).state, shared);
   if (state.observed.forecast !== undefined) clients.onObserved?.(state);
   let next = apply && planNextApply(apply.input, asPlainApply(state));
-  const failures = apply && next && badRelease.length === 0 ? await checkWaitingWork(apply, next, clients) : [];
+  const isReleaseBad = badReleaseNotes(factsAtHead, evidence.damage ?? null).length > 0;
+  const failures = apply && next && !isReleaseBad ? await checkWaitingWork(apply, next, clients) : [];
   if (apply !== null && failures.length > 0) {
     const { failedChecks = [], isSwapping = false } = state.observed.forecast ?? {};
     const forecast = { failedChecks: [...failures, ...failedChecks], isSwapping };
     state = { ...state, observed: { ...state.observed, forecast } };
     next = planNextApply(apply.input, asPlainApply(state));
   }
-  plan = { ...plan, notes: withBlockedRestarts(new Facts(state), plan.notes) };
+  // A drift check doubts the declared versions, which come from the last applied commit unless the head follows it.
+  const latest = { ...factsAtHead.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
+  plan = { ...plan, notes: withFaults(plan, new Facts(edit === null ? latest : asPlainApply(latest)), evidence) };
   const situation = next?.situation ?? null;
   if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
   return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state, next?.simulated) };
+}
+
+const UNREAD: StatusEvidence = {
+  datastores: new Map(),
+  versions: new Map(),
+  keys: new Map(),
+  volumes: new Map(),
+  lock: unknown('it was not read'),
+  workloads: null,
+  now: 0,
+};
+
+/** What a status reads, except for the files that a role change has left. In an outage, the plan has the cause. */
+async function readEvidence(facts: Facts, clients: Clients): Promise<StatusEvidence> {
+  if (!facts.members.isApiUp) return UNREAD;
+  const servers = facts.hosts.filter((host) => host.isUp('server'));
+  const [common, ...datastores] = await Promise.all([
+    readClusterEvidence(facts, clients),
+    ...servers.map(async ({ name, host }) => [name, await probeAfterElection(host, clients)] as const),
+  ]);
+  return { ...UNREAD, ...common, datastores: new Map(datastores) };
 }
 
 /** Work that is waiting has a plan, so it gets all preflight checks, including those of the hosts. */

@@ -26,7 +26,7 @@ const LEADERLESS: ServerObservation = {
 };
 
 /** A member without quorum is probed again after the election timeout, in case the leader is just changing. */
-async function probeAfterElection(host: Host, { hosts, sleep }: Clients): Promise<DatastoreEvidence> {
+export async function probeAfterElection(host: Host, { hosts, sleep }: Clients): Promise<DatastoreEvidence> {
   const first = await hosts.probeDatastore(host);
   if (first.metrics.kind === 'unknown' || isInQuorum(first)) return first;
   await sleep(ELECTION_MILLISECONDS);

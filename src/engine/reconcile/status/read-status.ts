@@ -8,7 +8,6 @@ import { Facts } from '#core/state/facts.js';
 import type { FailedCheck } from '#core/state/observed/forecast.js';
 import { valueOr } from '#core/state/observed/known.js';
 import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
-import type { Workloads } from '#core/state/pods/workloads.js';
 import { evaluateStatus } from '#core/status/evaluate.js';
 import { chooseReplacements } from '#core/status/lost-hosts/replacements.js';
 import { isOnlyAgent } from '#core/status/purge-keys/leftover-keys.js';
@@ -49,22 +48,18 @@ export async function readHealth(
   // 2. Read the other evidence in parallel.
   const shared = withSharedQueries(clients, facts);
   const checks = checksCandidates ? startCandidateChecks(facts, shared) : null;
-  const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines, forecasted] =
-    await Promise.all([
-      readLock(facts, clients),
-      readVersionsWithoutNode(facts, clients),
-      readLeftoverKeys(facts, clients),
-      readLeftoverVolumes(facts, clients, checks),
-      checks?.candidates,
-      readWorkloads(facts, shared),
-      readDamage(facts, clients),
-      readExitLines(facts, clients),
-      checksCandidates ? withForecast(facts.state, shared) : facts.state,
-    ]);
+  const [common, keys, volumes, candidates, exitLines, forecasted] = await Promise.all([
+    readClusterEvidence(facts, shared),
+    readLeftoverKeys(facts, clients),
+    readLeftoverVolumes(facts, clients, checks),
+    checks?.candidates,
+    readExitLines(facts, clients),
+    checksCandidates ? withForecast(facts.state, shared) : facts.state,
+  ]);
   clients.onObserved?.(forecasted);
   const { forecast } = forecasted.observed;
   const databases = await inspectDatabases(facts, probed, clients);
-  const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
+  const evidence = { ...databases, ...common, keys, volumes, runsOn: intent.runsOn };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);
@@ -76,6 +71,21 @@ export async function readHealth(
   const { status, apply } = evaluateStatus(input, state, evidence, candidates ?? []);
   const mayRestart = input.preview ? [] : listPossibleRestarts({ ...state, intent }, apply.simulated);
   return { facts, evidence, status, mayRestart, failedChecks: forecast?.failedChecks ?? [] };
+}
+
+/** The evidence that a drift check reads too, besides the datastores. */
+export async function readClusterEvidence(
+  facts: Facts,
+  clients: Clients,
+): Promise<Pick<StatusEvidence, 'lock' | 'now' | 'versions' | 'workloads' | 'damage'>> {
+  const { isApiUp, apiServers } = facts.members;
+  const [lock, versions, workloads, damage] = await Promise.all([
+    readLock(facts, clients),
+    readVersionsWithoutNode(facts, clients),
+    isApiUp && apiServers.length > 0 ? clients.cluster.observeWorkloads(apiServers) : null,
+    readDamage(facts, clients),
+  ]);
+  return { ...lock, versions, workloads, damage };
 }
 
 /** The Lease's expiry is judged at the time of reading, however long the other probes take. */
@@ -120,10 +130,4 @@ async function readLeftoverVolumes(
     return [[host.name, await source.listLeftoverVolumes(host, storage.holder)] as const];
   });
   return new Map(entries.flat());
-}
-
-/** Null while the API is down. */
-function readWorkloads({ members }: Facts, { cluster }: Clients): Promise<Workloads> | null {
-  if (!members.isApiUp || members.apiServers.length === 0) return null;
-  return cluster.observeWorkloads(members.apiServers);
 }

@@ -21,7 +21,7 @@ import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { isAmong, listReleases } from '#core/state/observed/last-applied-record.js';
 import { listObjects } from '#core/state/pods/workloads.js';
-import { currentMaintenance, openDeadline } from '#core/state/restart/maintenance-progress.js';
+import { currentMaintenance, hasTurn, openDeadline } from '#core/state/restart/maintenance-progress.js';
 import { isDriftCheck } from '#core/state/run-kind.js';
 import {
   continuesOnApply,
@@ -94,8 +94,8 @@ export function describeUnfinished(
   const progress =
     pending.length === 0 ? 'awaits its final health check' : `has not finished on ${listObjects(pending)}`;
   const sentences = [`${work} ${progress}.`];
-  const activeHost = facts.host(active?.host ?? '');
-  if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
+  const cordoned = facts.hosts.find((host) => host.isCordonedByUs && hasTurn(facts, host));
+  if (cordoned !== undefined) sentences.push(`${cordoned.name} is cordoned.`);
   else if (active !== null && target !== null)
     sentences.push(`The new release has not been verified on ${active.host}.`);
   if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)

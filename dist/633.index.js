@@ -384,16 +384,11 @@ function quoteFrom(variable, part) {
 /* harmony export */   OG: () => (/* binding */ NOT_RUN),
 /* harmony export */   OO: () => (/* binding */ IGNORABLE_CHECKS),
 /* harmony export */   Vt: () => (/* binding */ createResultBuilder),
-/* harmony export */   gr: () => (/* binding */ omitOverride),
 /* harmony export */   lT: () => (/* binding */ isBlocked),
 /* harmony export */   uF: () => (/* binding */ CHECK_CODES),
 /* harmony export */   ui: () => (/* binding */ CHECKS)
 /* harmony export */ });
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53412);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(84957);
-
-
+/* harmony import */ var _core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53412);
 
 const CHECKS = {
     membership: { title: 'etcd membership rules', level: 'mandatory' },
@@ -426,7 +421,7 @@ const CHECKS = {
 const CHECK_CODES = Object.keys(CHECKS);
 const IGNORABLE_CHECKS = [
     ...CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory'),
-    ..._core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .RESTART_CHECKS */ .Q,
+    ..._core_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTART_CHECKS */ .Q,
 ];
 const NOT_RUN = { ran: false, results: [] };
 function isBlocked({ results }) {
@@ -434,11 +429,6 @@ function isBlocked({ results }) {
 }
 function createResultBuilder(code) {
     return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });
-}
-function omitOverride(fix) {
-    return (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSentences */ .PC)(fix)
-        .filter((sentence) => !sentence.includes((0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .bareOption */ .kx)('ignore-preflight')))
-        .join(' ');
 }
 function mergeByEvidence(results) {
     const merged = [];
@@ -727,41 +717,6 @@ function namesOf(hosts) {
 }
 function listOf(hosts) {
     return namesOf(hosts).join(', ');
-}
-
-
-/***/ }),
-
-/***/ 84957:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PC: () => (/* binding */ splitSentences),
-/* harmony export */   U9: () => (/* binding */ count),
-/* harmony export */   ZH: () => (/* binding */ capitalize),
-/* harmony export */   _T: () => (/* binding */ ENCLOSED),
-/* harmony export */   em: () => (/* binding */ sentence),
-/* harmony export */   qi: () => (/* binding */ firstSentence)
-/* harmony export */ });
-/* harmony import */ var _code_spans_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(50954);
-
-function count(number, noun) {
-    return `${number} ${noun}${number === 1 ? '' : 's'}`;
-}
-function sentence(text) {
-    return /[.?!]$/.test(text) ? text : `${text}.`;
-}
-function capitalize(text) {
-    return text.replace(/^./, (letter) => letter.toUpperCase());
-}
-const ENCLOSED = String.raw `${_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}|"[^"]*"|\([^()]*\)`;
-const SENTENCE_END = new RegExp(String.raw `${ENCLOSED}|\b(?:e\.g|i\.e)\.|(?<mark>[.?!])\s+`, 'g');
-function splitSentences(text) {
-    const ends = [...text.matchAll(SENTENCE_END)].filter(({ groups }) => groups?.mark).map(({ index }) => index + 1);
-    return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
-}
-function firstSentence(text) {
-    return sentence(splitSentences(text)[0] ?? text);
 }
 
 

@@ -4230,66 +4230,6 @@ function adviseSurplusVoter(facts, host) {
 
 /***/ }),
 
-/***/ 80189:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PT: () => (/* binding */ isHeldBack),
-/* harmony export */   gH: () => (/* binding */ CHECK_AGAIN),
-/* harmony export */   oM: () => (/* binding */ findBlockedRestarts),
-/* harmony export */   we: () => (/* binding */ withoutRestart)
-/* harmony export */ });
-/* harmony import */ var _core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13950);
-/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84957);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38668);
-
-
-
-
-
-function awaitsRestart(facts, { code, hosts }) {
-    if (code === 'maintenance-pending')
-        return !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUpgradeFailed */ .au)(facts);
-    if (code !== 'version-differs')
-        return ['restart-pending', 'guards-not-in-force', 'settings-outdated'].includes(code);
-    return hosts
-        .flatMap((name) => facts.host(name) ?? [])
-        .every((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, host.declaredVersion));
-}
-const CHECK_AGAIN = 'After that, run this check again for the next command.';
-function findBlockedRestarts(facts, reported) {
-    const isAutomatic = (0,_core_fleet_diff_version_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .isUpgradeSettingInEffect */ .LI)(facts.state.desired.cluster);
-    const waiting = new Set(reported.filter((each) => awaitsRestart(facts, each)).flatMap(({ hosts }) => hosts));
-    const isWaiting = (hosts) => hosts.some((name) => waiting.has(name));
-    const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
-        if (change === 'restart')
-            return isWaiting(hosts) || (isAutomatic && !hosts.every((name) => isPinned(facts, name)));
-        return change === 'upgrade' && isAutomatic;
-    });
-    return [...new Map(failures.map((each) => [each.evidence, each])).values()].map(({ code, hosts, evidence, fix }) => {
-        const [work, next] = isWaiting(hosts) ? ['restart or upgrade', ` ${CHECK_AGAIN}`] : ['upgrade', ''];
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .finding */ .gk)(`The preflight check ${code} would refuse the next ${work}. ${evidence}`, fix + next), hosts };
-    });
-}
-function isPinned(facts, name) {
-    const { role, k3sVersion: own } = facts.host(name)?.host ?? {};
-    const shared = facts.host(facts.state.desired.cluster.servers[0] ?? '')?.host.k3sVersion;
-    return role === 'agent' && own?.text !== shared?.text;
-}
-function isHeldBack(facts, work, blocked) {
-    const isUpgrade = work.code === 'version-differs' || work.code === 'maintenance-pending';
-    const concerns = ({ hosts }) => hosts.length === 0 ? isUpgrade : hosts.some((name) => work.hosts.includes(name));
-    return blocked.some(concerns) && awaitsRestart(facts, work);
-}
-function withoutRestart({ cause, text }) {
-    return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(cause ?? (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_3__/* .firstSentence */ .qi)(text));
-}
-
-
-/***/ }),
-
 /***/ 21405:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -4586,44 +4526,6 @@ function adviseRollout(facts) {
         return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Your playbook restarts k3s there without a drain, so drain each node first and limit the playbook to it.');
     const risk = `Your playbook would restart k3s there ${describeUndrainedRestart(facts)}.`;
     return (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${risk} To drain and restart each node before the playbook does, run:`, buildRolloutCommand(facts.state, []));
-}
-
-
-/***/ }),
-
-/***/ 69695:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   z: () => (/* binding */ findOutdatedSettings)
-/* harmony export */ });
-/* harmony import */ var _core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3969);
-/* harmony import */ var _core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53268);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(67322);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2351);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38668);
-
-
-
-
-
-
-
-function findOutdatedSettings(facts) {
-    const outdated = facts.hosts.filter(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .hasOutdatedSettings */ .Cl);
-    if (outdated.length === 0)
-        return [];
-    const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map((group) => `k3s on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(group))} differs from the inventory in ${(0,_core_fleet_node_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .formatFlags */ .dg)(group.flatMap(_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq))}.`);
-    const critical = outdated
-        .filter(({ desiredRole }) => desiredRole === 'server')
-        .flatMap((host) => (0,_core_fleet_compare_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .listCriticalChanges */ .vx)((0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listOutdatedFlags */ .iq)(host), (0,_core_state_restart_outdated_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .listComparedFlags */ .jM)(host), host.node?.flags ?? []));
-    const unfinished = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.mode;
-    const fix = unfinished
-        ? `First finish the ${unfinished}.`
-        : (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnSettings */ .xk)(facts.state.desired.cluster, { isDetectable: true, critical });
-    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(causes.join(' '), fix), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(outdated) }];
 }
 
 
@@ -5003,110 +4905,6 @@ function describeUnknownNodes(names) {
 
 /***/ }),
 
-/***/ 53411:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: () => (/* binding */ findAgentsAhead),
-/* harmony export */   U: () => (/* binding */ findVersionDifferences)
-/* harmony export */ });
-/* harmony import */ var _core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(94834);
-/* harmony import */ var _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3126);
-/* harmony import */ var _core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67322);
-/* harmony import */ var _core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(37955);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
-/* harmony import */ var _core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22872);
-/* harmony import */ var _core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74053);
-/* harmony import */ var _core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(92336);
-/* harmony import */ var _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(32491);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35498);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38668);
-
-
-
-
-
-
-
-
-
-
-
-
-
-function findVersionDifferences(facts, versions) {
-    if ((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.target)
-        return [];
-    const hosts = facts.hosts.filter((host) => !(0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeferred */ .uF)(facts, host) && !isAhead(facts, host));
-    const differences = hosts.flatMap((host) => {
-        const declared = host.host.k3sVersion;
-        const running = host.node?.version ?? versions?.get(host.name);
-        if (!declared || !running || !(0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .versionsDiffer */ .Oi)(declared.text, running))
-            return [];
-        return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
-    });
-    return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
-        const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${cause} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group) };
-    });
-}
-const findOldestServerVersion = (0,_core_cache_memoize_js__WEBPACK_IMPORTED_MODULE_12__/* .memoize */ .B)((facts) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .oldestOf */ .TW)((0,_core_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_8__/* .serverVersions */ .H)(facts).values()));
-function isAhead(facts, host) {
-    const isAgent = host.isUp('agent') && !host.entry.leaving;
-    return isAgent && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isNewerMinor */ .jO)(host.nodeVersion, findOldestServerVersion(facts));
-}
-function findAgentsAhead(facts) {
-    const oldest = findOldestServerVersion(facts);
-    const agents = facts.hosts.filter((host) => isAhead(facts, host));
-    return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
-        const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
-        const [hosts, upgrade] = [(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
-        const adoption = facts.isKnownUnadopted ? [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ] : [];
-        const isWithinReach = (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(version) === ((0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(oldest) ?? 0) + 1;
-        if (isWithinReach &&
-            facts.hosts.some((host) => host.hasServer && (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isNewerMinor */ .jO)(host.declaredVersion, host.nodeVersion)))
-            return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
-        const other = group.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) !== (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorReleaseOf */ .oG)(oldest));
-        const edit = other ? `declare ${(0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .spellForInventory */ .kL)(other.host, oldest)} for ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(group)}, and ` : '';
-        const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
-    });
-}
-function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .findUpgradeFaults */ .VH)(facts, host));
-    const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
-    if (isDowngrade && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .runsHaltedRelease */ .CJ)(facts, hosts))
-        return `That release has failed or was abandoned. To go back, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseDowngradeOf */ .zF)(hosts)}`;
-    if (isDowngrade)
-        return `Declare the version that runs. To downgrade k3s instead, ${(0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseDowngradeOf */ .zF)(hosts)}`;
-    const tooOld = hosts.find((host) => (0,_core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isOlderThan */ .UM)(host.nodeVersion, _core_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_0__/* .OLDEST_SUPPORTED */ .nq));
-    if (tooOld !== undefined)
-        return (0,_core_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
-    if (faults[0] !== undefined)
-        return faults[0].message;
-    const issue = hosts
-        .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_core_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_7__/* .findUpgradeIssues */ ._L)(facts, host))
-        .find(({ isInferred }) => !isInferred);
-    if (issue !== undefined)
-        return `${issue.cause} ${issue.fix}`;
-    const manual = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .findManualUpgrade */ .AH)(facts);
-    if (manual !== undefined)
-        return `${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__/* .explainManualRestart */ .Hb)(manual)} ${(0,_core_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseManualRestart */ .Uo)('upgrade')}`;
-    if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
-        const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
-        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
-    }
-    if (!(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .upgradesOnApply */ .$c)(facts))
-        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
-    return `Once the cluster is healthy, run ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
-}
-
-
-/***/ }),
-
 /***/ 60572:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -5442,14 +5240,10 @@ const removalRequested = (_facts, { name, isMember, node }) => {
         return null;
     return (0,finding/* finding */.gk)(`The removal of ${name} from etcd has been requested.`, RESUME, remedy/* APPLY */.pJ);
 };
-const leftCordoned = (facts, { name, isCordonedByUs }) => {
-    if (!isCordonedByUs)
+const leftCordoned = (facts, host) => {
+    if (!host.isCordonedByUs || (0,maintenance_progress/* hasTurn */._E)(facts, host))
         return null;
-    const maintenance = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    const inProgress = maintenance?.active?.host ?? maintenance?.pending.find((each) => facts.host(each)?.current != null);
-    if (name === inProgress)
-        return null;
-    return (0,finding/* finding */.gk)(`fleet-role has cordoned ${name}.`, RESUME, remedy/* APPLY */.pJ);
+    return (0,finding/* finding */.gk)(`fleet-role has cordoned ${host.name}.`, RESUME, remedy/* APPLY */.pJ);
 };
 const readableSecret = (_facts, { name, current }) => {
     const paths = current?.readableSecrets ?? [];
@@ -6667,8 +6461,8 @@ function describeDoubt({ state }, host) {
     return host.service('server') === null || lacksKubectl ? 'cannot be inspected' : null;
 }
 function describeDown(node, now = Number.NaN) {
-    const seconds = (now - Date.parse(node?.notReadySince ?? '')) / 1000;
-    return seconds >= 60 ? `has been down for ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(seconds)}` : 'is down';
+    const seconds = (now - Date.parse(node?.readinessSince ?? '')) / 1000;
+    return seconds >= 60 && !node?.ready ? `has been down for ${(0,_core_text_time_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(seconds)}` : 'is down';
 }
 function describeTolerance(failures) {
     if (failures < 0)
@@ -7760,28 +7554,23 @@ function findClusterBlockers(facts, concern) {
 /* harmony export */   Nt: () => (/* binding */ isUnapplied),
 /* harmony export */   P4: () => (/* binding */ failsDriftCheck),
 /* harmony export */   jq: () => (/* binding */ buildDriftNotes),
-/* harmony export */   kU: () => (/* binding */ rateDrift),
-/* harmony export */   lR: () => (/* binding */ withBlockedRestarts)
+/* harmony export */   kU: () => (/* binding */ rateDrift)
 /* harmony export */ });
 /* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(85881);
-/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35566);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58523);
-/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14717);
-/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8345);
-/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35498);
-/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84957);
-/* harmony import */ var _cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80189);
+/* harmony import */ var _core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75643);
+/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35566);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58523);
+/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14717);
+/* harmony import */ var _core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(8345);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35498);
+/* harmony import */ var _core_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84957);
 /* harmony import */ var _cluster_no_login_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(36941);
-/* harmony import */ var _cluster_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69695);
-/* harmony import */ var _cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(53411);
-/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(40299);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38668);
-/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28469);
-/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90553);
-/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(53017);
-
-
+/* harmony import */ var _drain_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(40299);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38668);
+/* harmony import */ var _lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(28469);
+/* harmony import */ var _outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90553);
+/* harmony import */ var _situation_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(53017);
 
 
 
@@ -7817,21 +7606,15 @@ function withSituation({ refusals, notes }, situation) {
         notes: [situationNote, ...otherNotes.map((note) => deferToSituation(note, situation))],
     };
 }
-function withBlockedRestarts(facts, notes) {
-    const blocked = (0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .findBlockedRestarts */ .oM)(facts, notes);
-    const reduce = (note) => (0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .isHeldBack */ .PT)(facts, note, blocked) ? { ...note, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_7__/* .withoutRestart */ .we)((0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(note))) } : note;
-    return [...blocked.map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('preflight', each)), ...notes.map(reduce)];
-}
-const ROLLOUT_NOTES = ['restart-pending', 'guards-not-in-force'];
 function deferToSituation(notice, situation) {
     if (situation.kind !== 'stale-commit') {
-        const isExplained = notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
-        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .asSymptom */ .uQ)(notice, situation) : notice;
+        const isExplained = notice.hosts.some((name) => situation.hosts.includes(name)) || (0,_core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .propertiesOf */ .P)(notice).fixedBy === 'rollout';
+        return isExplained ? (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation) : notice;
     }
     if (notice.code === 'base-unreadable')
-        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .asSymptom */ .uQ)(notice, situation);
-    const advice = (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice);
-    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_15__/* .causeOnly */ .o0)(advice, situation)) } : notice;
+        return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .asSymptom */ .uQ)(notice, situation);
+    const advice = (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(notice);
+    return (0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .dependsOnCommit */ .oB)(advice) ? { ...notice, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_situation_js__WEBPACK_IMPORTED_MODULE_13__/* .causeOnly */ .o0)(advice, situation)) } : notice;
 }
 function rateDrift(facts, findings) {
     const { steps, refusals, notes, situation } = findings;
@@ -7841,7 +7624,7 @@ function rateDrift(facts, findings) {
         return rating('unknown');
     if (cluster.isEnabled !== true)
         return rating(differs ? 'error' : 'none');
-    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .summarizeFailedVoters */ .G)(facts);
+    const failedVoters = (0,_lost_hosts_failed_voters_js__WEBPACK_IMPORTED_MODULE_11__/* .summarizeFailedVoters */ .G)(facts);
     const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
     if (isCheckRefused && !failedVoters?.down)
         return rating('unknown');
@@ -7855,7 +7638,7 @@ function rateDrift(facts, findings) {
         return rating('error');
     const fault = notes.find(failsDriftCheck);
     if (fault !== undefined)
-        return rating('error', (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .firstSentence */ .qi)(fault.message));
+        return rating('error', (0,_core_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .firstSentence */ .qi)(fault.message));
     if (situation?.kind === 'interrupted')
         return rating('pending');
     const { appliedCommit } = facts.state.intent;
@@ -7864,7 +7647,7 @@ function rateDrift(facts, findings) {
     const pendingWork = describePendingWork(facts, notes);
     if (pendingWork.length > 0)
         return rating('pending', pendingWork.join(' '));
-    return rating(facts.hosts.some((host) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeferred */ .uF)(facts, host)) ? 'warning' : 'none');
+    return rating(facts.hosts.some((host) => (0,_core_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isDeferred */ .uF)(facts, host)) ? 'warning' : 'none');
 }
 function rating(severity, headline = null, servers = []) {
     return { severity, headline, servers };
@@ -7875,28 +7658,22 @@ function rateFailedVoters({ hasQuorum, down, text, names }) {
     return rating(down > 0 ? 'degraded' : 'error', text, names);
 }
 function describePendingWork(facts, notes) {
-    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_3__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .describeTakenOut */ .XJ)(facts, host)}.`);
-    for (const [work, group] of Map.groupBy(notes, ({ code }) => PENDING[code])) {
+    const sentences = (0,_core_state_drain_js__WEBPACK_IMPORTED_MODULE_4__/* .listTakenOutHosts */ .n)(facts).map((host) => `${(0,_drain_js__WEBPACK_IMPORTED_MODULE_9__/* .describeTakenOut */ .XJ)(facts, host)}.`);
+    for (const [work, group] of Map.groupBy(notes, describeWork)) {
         if (work === undefined)
             continue;
         const names = [...new Set(group.flatMap(({ hosts }) => hosts))];
-        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .formatList */ .ki)(names)}.`);
+        sentences.push(names.length === 0 ? `${work}.` : `${work} on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(names)}.`);
     }
     return sentences;
 }
-const PENDING = {
-    preflight: 'The next restart or upgrade would be refused',
-    'version-differs': 'k3s is not at the declared version',
-    'settings-outdated': 'A declared k3s setting is not in effect',
-    'restart-pending': 'A rollout is pending',
-    'guards-not-in-force': 'A rollout is pending',
-    'hosts-headscale': 'A restart by hand is pending',
-    'maintenance-pending': 'A restart or upgrade is unfinished',
-    'certificate-expiring': "k3s's certificates expire soon",
-};
+function describeWork(note) {
+    const { nightly } = (0,_core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .propertiesOf */ .P)(note);
+    return typeof nightly === 'object' ? nightly?.pending : undefined;
+}
 function rateWithoutApi(facts, { steps, refusals }) {
-    const { expected, datastore } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts);
-    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
+    const { expected, datastore } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .estimateMembership */ .B7)(facts);
+    const servers = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
     const has = (wanted) => refusals.some(({ code }) => code === wanted);
     if (has('unfinished-migration'))
         return rating('outage', 'The migration to etcd did not finish.', servers);
@@ -7904,38 +7681,33 @@ function rateWithoutApi(facts, { steps, refusals }) {
         const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
         return rating('outage', `The Kubernetes API is down${cause}.`, servers);
     }
-    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_14__/* .listsNoServer */ .Gz)(facts))
+    if ((0,_outage_former_servers_js__WEBPACK_IMPORTED_MODULE_12__/* .listsNoServer */ .Gz)(facts))
         return rating('unknown', 'fleet-role could not check for drift: no host in the inventory runs a server.');
-    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_8__/* .listHostsWithoutLogin */ .F)(facts));
+    const withoutLogin = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .namesOf */ .eZ)((0,_cluster_no_login_js__WEBPACK_IMPORTED_MODULE_8__/* .listHostsWithoutLogin */ .F)(facts));
     if (withoutLogin.length > 0)
-        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .formatList */ .ki)(withoutLogin)}.`);
-    const unobserved = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isObserved */ .XJ)(host));
+        return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .formatList */ .ki)(withoutLogin)}.`);
+    const unobserved = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .isObserved */ .XJ)(host));
     if (unobserved.length === 0)
         return rating(has('kubectl-failed') ? 'unknown' : 'error');
-    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .listOf */ .c3)(unobserved)}.`);
+    return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .listOf */ .c3)(unobserved)}.`);
 }
 function isUnapplied({ code }) {
     return code === 'not-applied';
 }
 function failsDriftCheck(note) {
-    return isUnapplied(note) || note.code === 'bad-release' || note.code === 'version-skew';
+    return isUnapplied(note) || note.isError === true;
 }
 function buildDriftNotes(latest, commit, changed) {
     const { valid, problems } = latest.state.desired.cluster;
     const inventory = `The inventory at ${commit.slice(0, 12)}`;
     if (!valid) {
-        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
-        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
+        const invalid = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
+        return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...invalid, hosts: [] })];
     }
-    const differences = [
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .findAgentsAhead */ .$)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('version-skew', each)),
-        ...(0,_cluster_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .findVersionDifferences */ .U)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('version-differs', each)),
-        ...(0,_cluster_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .findOutdatedSettings */ .z)(latest).map((each) => (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('settings-outdated', each)),
-    ];
     if (changed.length === 0)
-        return differences;
-    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
-    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_12__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed }), ...differences];
+        return [];
+    const unapplied = (0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .finding */ .gk)(`${inventory} changes ${changed.toSorted().join(', ')}.`, 'Apply the change before you run your playbook. If no apply is about to start, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
+    return [(0,_finding_js__WEBPACK_IMPORTED_MODULE_10__/* .findingToNotice */ .jO)('not-applied', { ...unapplied, hosts: changed })];
 }
 
 
@@ -16630,6 +16402,107 @@ function parseValue(text) {
 
 /***/ }),
 
+/***/ 75643:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   P: () => (/* binding */ propertiesOf)
+/* harmony export */ });
+/* unused harmony export NOTE_CODES */
+const ROLLOUT = { nightly: { pending: 'A rollout is pending' }, fixedBy: 'rollout', isTransient: true };
+const CODES = {
+    'api-unavailable': { nightly: 'compared' },
+    'no-majority': { nightly: 'compared' },
+    'recovery-pending': { nightly: 'compared' },
+    superseded: { nightly: 'compared' },
+    'unfinished-migration': { nightly: 'compared' },
+    'ghost-member': { nightly: 'compared', comparesInventory: true },
+    'etcd-alarm': { nightly: 'fails', isIndependent: true },
+    'dns-down': { nightly: 'fails' },
+    'bad-release': { nightly: 'fails' },
+    'version-skew': { nightly: 'fails' },
+    locked: { nightly: 'compared' },
+    'unknown-state': { nightly: null },
+    unreachable: { nightly: 'compared', group: 'hosts', isTransient: true },
+    'not-provisioned': { nightly: 'compared', group: 'hosts' },
+    'not-ready': { nightly: 'compared', group: 'hosts' },
+    'pending-change': { nightly: 'compared', group: 'hosts' },
+    'taken-out': { nightly: 'compared', group: 'hosts' },
+    'not-running': { nightly: 'compared' },
+    'role-differs': { nightly: 'compared' },
+    'needs-rejoin': { nightly: 'compared' },
+    'unhealthy-voter': { nightly: 'compared' },
+    'unknown-node': { nightly: 'compared' },
+    'two-identities': { nightly: 'compared', isIndependent: true },
+    'certificate-expired': { nightly: 'compared', isIndependent: true },
+    obstacle: { nightly: 'compared', isTransient: true },
+    'left-cordoned': { nightly: 'compared', isTransient: true },
+    'readable-secret': { nightly: 'compared', group: 'warnings' },
+    preflight: { nightly: { pending: 'The next restart or upgrade would be refused' } },
+    'maintenance-pending': { nightly: { pending: 'A restart or upgrade is unfinished' }, fixedBy: 'upgrade' },
+    'version-differs': {
+        nightly: { pending: 'k3s is not at the declared version' },
+        fixedBy: 'upgrade',
+        comparesInventory: true,
+    },
+    'settings-outdated': {
+        nightly: { pending: 'A declared k3s setting is not in effect' },
+        fixedBy: 'restart',
+        comparesInventory: true,
+    },
+    'restart-pending': { ...ROLLOUT, comparesInventory: true },
+    'guards-not-in-force': ROLLOUT,
+    'hosts-headscale': { nightly: { pending: 'A restart by hand is pending' }, group: 'warnings' },
+    'certificate-expiring': { nightly: { pending: "k3s's certificates expire soon" } },
+    'database-size': { nightly: { pending: 'The etcd database is almost full' } },
+    'no-recent-snapshot': { nightly: { pending: 'There is no recent etcd snapshot' } },
+    'snapshot-directory': { nightly: { pending: 'Snapshots cannot be saved' } },
+    'unlisted-node': { nightly: null, isTransient: true, comparesInventory: true },
+    'leftover-keys': { nightly: null, group: 'leftoverKeys', isTransient: true },
+    'leftover-volumes': { nightly: null, isTransient: true },
+    'no-token': { nightly: null, isTransient: true },
+    'pods-stranded': { nightly: null, group: 'warnings' },
+    'runs-on-node': { nightly: null, group: 'warnings' },
+    'not-adopted': { nightly: null },
+    'playbook-drops-guards': { nightly: null },
+    'missing-services': { nightly: null },
+    'node-pressure': { nightly: null },
+    'wrong-clock': { nightly: null },
+    'lost-host': { nightly: null },
+    rollback: { nightly: null },
+    'not-applied': { nightly: null },
+    'base-unreadable': { nightly: null },
+    'no-cluster': { nightly: null },
+    'sqlite-moves': { nightly: null },
+    'snapshot-saved': { nightly: null },
+    'key-rotation': { nightly: null },
+    'replace-server': { nightly: null },
+    'k3s-log': { nightly: null },
+    'datastore-copy': { nightly: null },
+    'guards-outdated': { nightly: null },
+    'join-url': { nightly: null },
+    'pods-stayed': { nightly: null },
+    'stale-watches': { nightly: null },
+    'trial-rejected': { nightly: null },
+    'node-state': { nightly: null, group: 'nodeStates' },
+    'role-flags': { nightly: null, group: 'warnings' },
+    'playbook-restarts': { nightly: null, group: 'warnings' },
+    'workloads-not-ready': { nightly: null, group: 'warnings' },
+    'node-tainted': { nightly: null, group: 'warnings' },
+    'pods-deleted': { nightly: null, group: 'warnings' },
+    'secrets-remain': { nightly: null, group: 'warnings' },
+    'data-loss': { nightly: null, group: 'risks' },
+    unfenced: { nightly: null, group: 'risks' },
+    'setting-differs': { nightly: null, group: 'risks' },
+};
+const NOTE_CODES = Object.keys(CODES);
+function propertiesOf({ code }) {
+    return CODES[code] ?? { nightly: null };
+}
+
+
+/***/ }),
+
 /***/ 35566:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -16638,7 +16511,7 @@ function parseValue(text) {
 /* harmony export */   cK: () => (/* binding */ findCausingRefusal),
 /* harmony export */   tg: () => (/* binding */ noticeAsAdvice)
 /* harmony export */ });
-/* unused harmony exports REFUSAL_CODES, NOTE_CODES, STATUS_CODES */
+/* unused harmony export REFUSAL_CODES */
 /* harmony import */ var _remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
 
 function findCausingRefusal({ causedBy }, refusals) {
@@ -16708,77 +16581,6 @@ const REFUSAL_CODES = (/* unused pure expression or super */ null && ([
     'not-ready',
     'ghost-member',
     'earlier-cluster',
-]));
-const NOTE_CODES = (/* unused pure expression or super */ null && ([
-    'base-unreadable',
-    'sqlite-moves',
-    'unreachable',
-    'not-provisioned',
-    'no-cluster',
-    'guards-not-in-force',
-    'ghost-member',
-    'restart-pending',
-    'hosts-headscale',
-    'snapshot-saved',
-    'key-rotation',
-    'role-flags',
-    'playbook-restarts',
-    'replace-server',
-    'lost-host',
-    'node-state',
-    'k3s-log',
-    'superseded',
-    'data-loss',
-    'unfenced',
-    'setting-differs',
-    'datastore-copy',
-    'not-ready',
-    'unlisted-node',
-    'pending-change',
-    'guards-outdated',
-    'readable-secret',
-    'missing-services',
-    'certificate-expiring',
-    'node-pressure',
-    'wrong-clock',
-    'runs-on-node',
-    'join-url',
-    'maintenance-pending',
-    'taken-out',
-    'workloads-not-ready',
-    'node-tainted',
-    'pods-stranded',
-    'pods-deleted',
-    'pods-stayed',
-    'unfinished-migration',
-    'stale-watches',
-    'leftover-keys',
-    'leftover-volumes',
-    'secrets-remain',
-    'not-applied',
-    'rollback',
-    'version-differs',
-    'settings-outdated',
-    'version-skew',
-    'bad-release',
-    'trial-rejected',
-    'preflight',
-]));
-const STATUS_CODES = (/* unused pure expression or super */ null && ([
-    'api-unavailable',
-    'not-running',
-    'not-ready',
-    'role-differs',
-    'dns-down',
-    'etcd-alarm',
-    'database-size',
-    'no-recent-snapshot',
-    'not-adopted',
-    'left-cordoned',
-    'unlisted-node',
-    'locked',
-    'snapshot-directory',
-    'playbook-drops-guards',
 ]));
 
 
@@ -17054,10 +16856,8 @@ function checkChecksums({ hosts }) {
 function judgeOffline(result, hasRecord) {
     if (result.status !== 'failure')
         return result;
-    const fix = hasRecord || result.code === 'binary' || `${result.evidence}${result.fix}`.includes(variables/* UPGRADE */.XU)
-        ? result.fix
-        : `${result.fix} ${IF_ALREADY_RUNNING}`;
-    return { ...result, fix, namesOverride: true };
+    const fix = hasRecord || result.code === 'binary' ? result.fix : `${result.fix} ${IF_ALREADY_RUNNING}`;
+    return { ...result, fix, override: '' };
 }
 
 // EXTERNAL MODULE: ./lib/core/state/desired.js
@@ -17680,6 +17480,8 @@ function hasJoined(host) {
 
 // EXTERNAL MODULE: ./lib/core/diagnosis/views/end-state.js
 var end_state = __webpack_require__(70205);
+// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(22872);
 // EXTERNAL MODULE: ./lib/core/state/run-kind.js
 var run_kind = __webpack_require__(46463);
 // EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
@@ -17774,6 +17576,7 @@ var agent_repairs = __webpack_require__(82330);
 
 
 
+
 function planCompletion(facts, host) {
     const { current, desiredRole } = host;
     if (current === null || desiredRole === 'nobody')
@@ -17787,9 +17590,7 @@ function planCompletion(facts, host) {
     const repairReason = (0,agent_repairs/* findAgentRepairReason */.k)(facts, host);
     if (repairReason !== null)
         return planRepair(facts, host, repairReason);
-    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
-    const keepsCordon = (0,progress/* isHeldBack */.PT)(facts, host) ? kind !== 'uncordon' : kind === 'drift' && (0,progress/* hasFailedTrial */.mt)(host);
-    if (host.isInService && keepsCordon)
+    if (host.isInService && keepsCordon(facts, host))
         return host_plan/* NO_STEPS */.OH;
     const verification = planVerification(facts, host, desiredRole);
     if (verification !== null)
@@ -17804,6 +17605,14 @@ function planCompletion(facts, host) {
         return (0,host_plan/* proceed */.rj)((0,node_restart/* finishRestart */.BM)(facts, host).map((action) => (0,host_plan/* step */.PM)(host, action, 'The node can run pods again.')));
     }
     return checkActivated(host);
+}
+function keepsCordon(facts, host) {
+    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
+    if ((0,progress/* isHeldBack */.PT)(facts, host))
+        return kind !== 'uncordon';
+    if (kind === 'drift')
+        return (0,progress/* hasFailedTrial */.mt)(host) || (host.isCordonedByUs && (0,maintenance_progress/* hasTurn */._E)(facts, host));
+    return host.isCordonedByUs && (0,progress/* upgradesOnApply */.$c)(facts) && (0,node_restart/* isLeftToUpgrade */.Py)(facts, host);
 }
 function planCorrections(facts, host, current, role) {
     const steps = [];
@@ -24680,7 +24489,9 @@ function checkUnattended(facts) {
 
 
 
-const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
+function upgradeOf(record) {
+    return { kind: 'maintenance', mode: 'upgrade', ...(record?.host && { host: record.host }) };
+}
 function findBadRelease(facts, damage) {
     if (damage === null || damage.shortfalls.length === 0)
         return null;
@@ -24693,19 +24504,18 @@ function findBadRelease(facts, damage) {
     if (broken === undefined)
         return null;
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
-    const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+    const upgrade = upgradeOf(record);
     const steps = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken)
         ? (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text
         : (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, broken);
     const workloads = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(damage.shortfalls.map(({ workload }) => workload));
-    const wayBack = `To give this release up, ${steps}`;
     const goOn = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ ...upgrade, ignorePreflight: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .withIgnoredChecks */ .Mt)('workloads') });
     return {
         release: broken.nodeVersion,
         hosts: (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(suspects),
         cause: `k3s ${broken.nodeVersion} has probably broken ${workloads}, which worked before the upgrade of ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listOf */ .c3)(suspects)}.`,
-        wayBack,
-        advice: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken) ? wayBack : `If that failure is unrelated, run ${goOn} to continue. ${wayBack}`,
+        fix: `To give this release up, ${steps}`,
+        override: (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM)(broken) ? '' : `If that failure is unrelated, run ${goOn} to continue.`,
     };
 }
 function findFailedTrial(facts) {
@@ -24713,19 +24523,20 @@ function findFailedTrial(facts) {
     if (host === undefined)
         return null;
     const record = (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
-    const upgrade = record?.host ? { ...UPGRADE, host: record.host } : UPGRADE;
+    const upgrade = upgradeOf(record);
     const retry = (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHeldBack */ .PT)(facts, host) ? upgrade : (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(host.name));
-    let advice = `Once you have fixed that, run ${retry}. To give this release up, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, host)}`;
+    let fix = `Once you have fixed that, run ${retry}. To give this release up, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, upgrade, host)}`;
     if ((0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsOtherVersion */ .Lb)(host) && !(0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, host.declaredVersion))
-        advice = `To replace it, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text}`;
+        fix = `To replace it, ${(0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, upgrade, _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO, '').text}`;
     const cause = `${host.name} could not start a pod on k3s ${host.nodeVersion}${host.node?.unschedulable ? ', and stays cordoned' : ''}.`;
-    return { release: host.nodeVersion, hosts: [host.name], cause, advice };
+    return { release: host.nodeVersion, hosts: [host.name], cause, fix, override: '' };
 }
 function badReleaseNotes(facts, damage) {
     const found = findFailedTrial(facts) ?? findBadRelease(facts, damage);
     if (found === null)
         return [];
-    return [{ code: 'bad-release', message: `${found.cause} ${found.advice}`, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE }];
+    const message = [found.cause, found.override, found.fix].filter(Boolean).join(' ');
+    return [{ code: 'bad-release', message, hosts: found.hosts, remedy: _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE }];
 }
 function spreadsRelease(facts, changing) {
     const active = facts.host((0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .ownMaintenance */ .wI)(facts)?.active?.host ?? '');
@@ -24737,8 +24548,8 @@ function checkRelease(facts, changing, damage) {
     const found = (spreadsRelease(facts, changing) ? findFailedTrial(facts) : null) ?? findBadRelease(facts, damage);
     if (found === null || !changing.some((host) => (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) === found.release))
         return [];
-    const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, found.advice);
-    return [{ ...result, namesOverride: true }];
+    const result = (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('workloads')('failure', [], found.cause, found.fix);
+    return [{ ...result, override: found.override }];
 }
 
 
@@ -25619,7 +25430,6 @@ function orAbandon(record, remedy) {
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = target === null ? record.snapshot : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_12__/* .recordedWayBack */ .N9)(facts).backup;
     const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .runsVersion */ .hu)(host, target ?? '');
     const caughtUp = (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
@@ -25627,9 +25437,9 @@ function describeUnfinished(facts, record, request) {
     const work = target === null ? 'A restart' : `${isDowngrade ? 'A downgrade' : 'An upgrade'} to ${target}`;
     const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
-    const activeHost = facts.host(active?.host ?? '');
-    if (activeHost?.isCordonedByUs)
-        sentences.push(`${activeHost.name} is cordoned.`);
+    const cordoned = facts.hosts.find((host) => host.isCordonedByUs && (0,_core_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .hasTurn */ ._E)(facts, host));
+    if (cordoned !== undefined)
+        sentences.push(`${cordoned.name} is cordoned.`);
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
     if (record.commit && record.commit !== facts.state.intent.head && record.finished.length > 0)
@@ -25637,11 +25447,20 @@ function describeUnfinished(facts, record, request) {
     const fault = (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findFaultOfHost */ .x6)(facts);
     if (fault !== null)
         sentences.push(fault);
-    const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
     const { text, remedy } = adviseOnRecord(facts, record, request);
-    if (snapshot !== null && !text.includes(snapshot))
-        sentences.push(`The ${backup} from before it began is ${snapshot}.`);
-    return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
+    return {
+        code: 'maintenance-pending',
+        message: [...sentences, text, ...nameBackup(facts, record)].join(' '),
+        hosts: pending,
+        remedy,
+    };
+}
+function nameBackup(facts, record) {
+    const { backup, release } = record.target === null ? { backup: record.snapshot, release: '' } : (0,_core_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_12__/* .recordedWayBack */ .N9)(facts);
+    const goal = (0,_core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .hasUpgradeFailed */ .au)(facts) ? () => release : _core_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .targetVersionOf */ .FO;
+    if (backup === null || (0,_go_back_advice_js__WEBPACK_IMPORTED_MODULE_14__/* .findServerNeedingRestore */ .Rb)(facts, goal))
+        return [];
+    return [`The ${facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot'} from before it began is ${backup}.`];
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
@@ -25978,6 +25797,7 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   D5: () => (/* binding */ beginRestart),
 /* harmony export */   EX: () => (/* binding */ awaitsWorkloads),
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
+/* harmony export */   Py: () => (/* binding */ isLeftToUpgrade),
 /* harmony export */   bB: () => (/* binding */ liftCordon),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
@@ -27286,6 +27106,8 @@ const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscal
 /* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
 /* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85881);
 /* harmony import */ var _core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
+/* harmony import */ var _core_state_pods_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(28076);
+
 
 
 
@@ -27300,10 +27122,9 @@ function preflightRefusals(preflight) {
     ];
 }
 function refuse(preflight, result, mayOverride) {
-    const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
+    const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], override = (0,_core_state_pods_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .offerOverride */ .jX)(code) } = result;
     const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
-    const override = namesOverride ? '' : ` To proceed anyway, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(code)}.`;
-    const text = mayOverride ? `${fix}${override}` : (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(fix ?? '');
+    const text = `${fix ?? ''} ${mayOverride ? override : ''}`.trim();
     const remedy = remedyFor(preflight, actions, mayOverride ? [code] : []);
     return { code: 'preflight', hosts, ...(0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .inlineCommands */ .i5)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, { text, remedy, shown: [] })) };
 }
@@ -27312,9 +27133,9 @@ function refuseUnread(preflight, results, mayOverride) {
     if (why === undefined)
         return [];
     const codes = [...new Set(results.map(({ code }) => code))];
-    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(...codes)}.`;
+    const override = ` Only if the error persists, skip the checks with ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .formatIgnoreOption */ .bz)(...codes)}.`;
     const advice = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)((0,_core_diagnosis_cluster_unknown_state_js__WEBPACK_IMPORTED_MODULE_0__/* .describeSlowApi */ .lZ)(why), {
-        text: mayOverride ? text : (0,_core_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .omitOverride */ .gr)(text),
+        text: `Run this again in a minute.${mayOverride ? override : ''}`,
         remedy: remedyFor(preflight, [{ kind: 'wait' }], mayOverride ? codes : []),
         shown: [],
     });
@@ -27655,16 +27476,17 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   Eh: () => (/* binding */ forecastPods),
 /* harmony export */   NI: () => (/* binding */ FORECAST_TITLE),
 /* harmony export */   Zf: () => (/* binding */ toFailedCheck),
+/* harmony export */   gH: () => (/* binding */ CHECK_AGAIN),
 /* harmony export */   kG: () => (/* binding */ checkForecast),
 /* harmony export */   lJ: () => (/* binding */ selectLasting)
 /* harmony export */ });
-/* harmony import */ var _core_diagnosis_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80189);
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38758);
-/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58581);
-/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56120);
+/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56120);
 /* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35498);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7063);
-/* harmony import */ var _pods_workloads_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(33668);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7063);
+/* harmony import */ var _pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33668);
 
 
 
@@ -27676,9 +27498,14 @@ const nodeOf = ({ host, name }) => host.nodeName ?? name;
 function roleChangeFrom(role) {
     return role === 'server' ? 'demotion' : 'promotion';
 }
+function endsByItself({ controller, restarts, startedAt }, now) {
+    return controller === null && !restarts && now - startedAt < 24 * 3_600_000;
+}
 function forecastPods(facts, observed, now) {
-    const workloads = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutVoteOnly */ .T7)(observed);
-    const check = (change, nodes, others = []) => selectLasting(facts, change, (0,_pods_workloads_js__WEBPACK_IMPORTED_MODULE_5__/* .checkWorkloads */ .h)(workloads, nodes, { ...facts.state.intent, now }, others));
+    const { pods } = observed;
+    const lasting = pods.kind === 'known' ? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .known */ .eO)(pods.value.filter((pod) => !endsByItself(pod, now))) : pods;
+    const workloads = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutVoteOnly */ .T7)({ ...observed, pods: lasting });
+    const check = (change, nodes, others = []) => selectLasting(facts, change, (0,_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .checkWorkloads */ .h)(workloads, nodes, { ...facts.state.intent, now }, others));
     const disrupt = (host, drain = host.drainAction) => {
         return { ...drain, host: host.name, node: nodeOf(host), isDrained: host.isInService, isRemoved: false };
     };
@@ -27686,7 +27513,7 @@ function forecastPods(facts, observed, now) {
     const working = hosts.filter(({ isInService }) => isInService);
     const restarts = working.map((host) => disrupt(host, host.drainForRestart));
     const servers = hosts.filter(({ runningRole }) => runningRole === 'server');
-    const serverTaints = (servers[0]?.node?.taints ?? []).filter((taint) => servers.every(({ node }) => (0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_3__/* .includesTaint */ .yU)(node?.taints, taint)));
+    const serverTaints = (servers[0]?.node?.taints ?? []).filter((taint) => servers.every(({ node }) => (0,_core_state_role_change_taints_js__WEBPACK_IMPORTED_MODULE_2__/* .includesTaint */ .yU)(node?.taints, taint)));
     const demotions = servers.map((host) => nodeOf(host)).flatMap((node) => toAgent(node, serverTaints));
     const promotions = working.filter((host) => !servers.includes(host)).map((host) => toServer(nodeOf(host)));
     const ofNode = (host) => {
@@ -27717,7 +27544,7 @@ function selectLasting({ state }, change, results) {
         .map((result) => toFailedCheck(change, result));
 }
 function toFailedCheck(change, { code, hosts, evidence, fix }) {
-    return { change, code, hosts, evidence, fix: (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .omitOverride */ .gr)(fix ?? '') };
+    return { change, code, hosts, evidence, fix: fix ?? '' };
 }
 function selectPlanned(scope, failures) {
     if (failures.length === 0 || scope.changing.length === 0)
@@ -27734,11 +27561,12 @@ function selectPlanned(scope, failures) {
     const ofRun = scope.facts.state.intent.maintenance?.followsApply ? 'upgrade' : 'apply';
     return failures.filter(({ change, hosts }) => change === ofRun || hosts.some((name) => changes.get(name) === change));
 }
+const CHECK_AGAIN = 'After that, run this check again for the next command.';
 function checkForecast(scope) {
     const planned = selectPlanned(scope, scope.facts.state.observed.forecast?.failedChecks ?? []);
     return planned.map(({ code, hosts, evidence, fix }) => ({
-        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)(code)('failure', hosts, evidence, `${fix} ${_core_diagnosis_cluster_blocked_restarts_js__WEBPACK_IMPORTED_MODULE_0__/* .CHECK_AGAIN */ .gH}`),
-        namesOverride: true,
+        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)(code)('failure', hosts, evidence, `${fix} ${CHECK_AGAIN}`),
+        override: '',
     }));
 }
 const MARKED_CAUSES = {
@@ -27753,15 +27581,15 @@ function checkRecord(scope, record) {
         .map((mark) => mark.split(':'))
         .map(([change, code]) => ({ change: change, code, hosts: [name] })));
     const planned = selectPlanned(scope, marked);
-    const details = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({
-        action: `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}, and open "${FORECAST_TITLE}" in its report`,
-        cli: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('plan', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('observe')),
+    const details = (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
+        action: `${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}, and open "${FORECAST_TITLE}" in its report`,
+        cli: (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('plan', (0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .flagOf */ .iP)('observe')),
     });
     const fix = `To see what it is and what to change, run ${details}.`;
-    return _check_js__WEBPACK_IMPORTED_MODULE_4__/* .CHECK_CODES */ .uF.flatMap((code) => {
+    return _check_js__WEBPACK_IMPORTED_MODULE_3__/* .CHECK_CODES */ .uF.flatMap((code) => {
         const hosts = planned.flatMap((each) => (each.code === code ? each.hosts : []));
         const evidence = MARKED_CAUSES[code]?.((0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)) ?? `The cause is on ${(0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(hosts)}.`;
-        const result = { code, status: 'failure', hosts, evidence, fix, namesOverride: true, isRecorded: true };
+        const result = { code, status: 'failure', hosts, evidence, fix, override: '', isRecorded: true };
         return hosts.length === 0 ? [] : result;
     });
 }
@@ -28059,9 +27887,6 @@ function warnIfAny(summary, items, fix) {
 function failIfAny(summary, items, fix) {
     return warnIfAny(summary, items, fix).map((result) => ({ ...result, status: 'failure' }));
 }
-function refuseIfAny(summary, items, fix) {
-    return failIfAny(summary, items, fix).map((result) => ({ ...result, namesOverride: true }));
-}
 function passIfAny(summary, pods) {
     return warnIfAny(summary, pods.map(pods_workloads/* keyOf */.TN), '').map((result) => ({ ...result, status: 'pass', fix: null }));
 }
@@ -28126,13 +27951,13 @@ function findBlockedPods(disruption, pods) {
 function reportPermanentBlocks(disruption, { permanently }) {
     const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
     const pods = permanently.map(({ pod }) => pod);
-    return refuseIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${disruption.node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)))} (${cause})`), [...(0,advice/* adviseOnBudgets */.y9)(pods, disruption), (0,advice/* offerBudgetOverride */.mo)()].join(' '));
+    return failIfAny(`PodDisruptionBudgets can never allow the eviction of these pods from ${disruption.node}`, byCause.map(([cause, group]) => `${(0,pods_workloads/* listObjects */.L)(group.map(({ pod }) => (0,pods_workloads/* keyOf */.TN)(pod)))} (${cause})`), (0,advice/* adviseOnBudgets */.y9)(pods, disruption).join(' '));
 }
 function reportDeadReplicas(disruption, { byDeadReplicas }) {
     const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
     const names = (0,lists/* listNames */.Zv)(deadNodes);
     const are = deadNodes.length === 1 ? 'is' : 'are';
-    return refuseIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${disruption.node}`, [...byDeadReplicas.keys()].map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)})`), `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done. ${(0,advice/* offerBudgetOverride */.mo)()}`);
+    return failIfAny(`Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${disruption.node}`, [...byDeadReplicas.keys()].map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,advice/* describeBudgets */.c0)(pod, disruption.budgets)})`), `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done.`);
 }
 function explainPermanentBlock(pod, budget, disruption) {
     const { workloads, replicasOf, otherNodes } = disruption;
@@ -28320,7 +28145,6 @@ function guessJoiningNodes(nodes, disrupted, changes) {
 
 
 
-
 const MOVES = 'block-for-eviction-if-contains-last-replica';
 const STOPS = 'allow-if-replica-is-stopped';
 function checkLonghorn(disruption) {
@@ -28354,9 +28178,10 @@ function checkLonghorn(disruption) {
         fixes.push(`If Longhorn cannot move a replica, as that of a strict-local volume, ${fix}.`);
     }
     const isMandatory = isDrained && !last.every(mayStop);
-    fixes.push(isMandatory ? 'No override lifts this.' : `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`);
+    if (isMandatory)
+        fixes.push('No override lifts this.');
     const summary = `${node} has the only healthy replica of these Longhorn volumes`;
-    return refuseIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
+    return failIfAny(summary, (0,lists/* namesOf */.eZ)(last), fixes.join(' ')).map((result) => ({ ...result, isMandatory }));
 }
 function reportRemoval({ node, clusterPods }) {
     if (!clusterPods.some((pod) => pod.node === node && (0,pods_workloads/* isInstanceManager */.Ng)(pod)))
@@ -28452,7 +28277,6 @@ var host_paths = __webpack_require__(65139);
 
 
 
-
 function checkVolumes(disruption, displaced) {
     const { workloads, node, isRemoved } = disruption;
     const { volumes, nodes, pods } = workloads;
@@ -28468,7 +28292,7 @@ function checkVolumes(disruption, displaced) {
     const rejectsPodsAfterwards = displaced.some((each) => each.node === node && each.placeable.claims.length > 0);
     const until = rejectsPodsAfterwards ? 'admits them again' : 'is uncordoned';
     return [
-        ...refuseIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
+        ...failIfAny(`These pods would start on another node, without their files on ${node}`, listRefused(disruption, 'local-volumes'), (0,advice/* adviseOnFiles */.ri)(node)),
         ...warnIfAny(`These pods on ${node} may start on another node, without their files`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.files)).map(pods_workloads/* keyOf */.TN), 'Copy what they still need before the run.'),
         ...warnIfAny(`These volumes exist only on ${node}, so their pods cannot use them until it ${until}`, localVolumes, 'Plan for the downtime, or move the data to replicated storage.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.files))),
@@ -28487,7 +28311,7 @@ function checkRemoval(disruption, claimed) {
     const consent = mayBeShared ? ` ${(0,advice/* offerConsentForFiles */.rI)()}` : '';
     const summary = `${node} is being removed, but these volumes exist only there`;
     return [
-        ...refuseIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there.${consent} To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`),
+        ...failIfAny(summary, isDead ? claimed : [...claimed, ...unclaimed], `Move the data, and delete the pods, claims and PersistentVolumes that still use it there.${consent}`),
         ...warnIfAny(summary, isDead ? unclaimed : [], 'If the disk can still be read, copy them before you wipe it.'),
     ];
 }
@@ -28658,7 +28482,7 @@ function checkBarePods(disruption) {
     if (workloads.pods.kind === 'unknown')
         return reportUnread('pods', workloads.pods, { isRequired: mayEndPods(disruption) });
     return [
-        ...refuseIfAny(`These pods on ${node} would be lost`, listRefused(disruption, 'bare-pods'), (0,advice/* adviseOnBarePods */.A$)()),
+        ...failIfAny(`These pods on ${node} would be lost`, listRefused(disruption, 'bare-pods'), (0,advice/* adviseOnBarePods */.A$)()),
         ...warnIfAny(`These pods on ${node} have no controller, so they are deleted and not recreated`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.bare)).map(pods_workloads/* keyOf */.TN), 'Recreate them afterwards.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.bare))),
     ];
@@ -28671,7 +28495,7 @@ function checkJobs(disruption, waitSeconds) {
     const awaited = listPodsWith(disruption, ({ kind }) => kind === 'awaited').filter((pod) => !(0,fate/* isRunningHelm */.WK)(pod));
     const overdue = awaited.filter((pod) => secondsOf(pod) > waitSeconds);
     return [
-        ...refuseIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, overdue.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
+        ...failIfAny(`These Jobs on ${node} have already run for longer than the drain would wait (${(0,option_names/* bareOption */.kx)('drain-timeout')})`, overdue.map((pod) => `${(0,pods_workloads/* keyOf */.TN)(pod)} (${(0,time/* formatAge */.nV)(secondsOf(pod))})`), (0,advice/* adviseOnJobs */.AJ)()),
         ...warnIfAny(`These Jobs on ${node} are interrupted`, listPodsWith(disruption, isLostBecause(fate/* REASONS */.ez.job)).map(pods_workloads/* keyOf */.TN), 'An interrupted Job starts again, or fails if it has reached its backoffLimit.'),
         ...reportStaying(disruption, listPodsWith(disruption, staysBecause(fate/* REASONS */.ez.job))),
         ...passIfAny(`The drain of ${node} waits for these Jobs`, awaited.filter((pod) => !overdue.includes(pod))),
@@ -29482,17 +29306,15 @@ function adviseCatchingUp(facts, agent, version) {
 /* harmony export */   TJ: () => (/* binding */ listContainerChanges),
 /* harmony export */   W_: () => (/* binding */ checkNodeStorage)
 /* harmony export */ });
-/* harmony import */ var _core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38758);
-/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63412);
-/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19209);
-/* harmony import */ var _core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65139);
-/* harmony import */ var _core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(38846);
-/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
-/* harmony import */ var _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13890);
-/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81513);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7063);
-/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38500);
-
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63412);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65139);
+/* harmony import */ var _core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38846);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71623);
+/* harmony import */ var _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13890);
+/* harmony import */ var _core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81513);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7063);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38500);
 
 
 
@@ -29515,28 +29337,28 @@ function listContainerChanges(scope) {
         if (start === undefined || roleWithData === null)
             return [];
         const isRestart = roleWithData === start.role;
-        if (isRestart && !(0,_scope_js__WEBPACK_IMPORTED_MODULE_7__/* .isRunning */ .W_)(host, roleWithData))
+        if (isRestart && !(0,_scope_js__WEBPACK_IMPORTED_MODULE_6__/* .isRunning */ .W_)(host, roleWithData))
             return [];
         return { host, role: start.role, isRestart };
     });
 }
 function listPathUses(workloads, { host }) {
     const node = host.nodeName ?? host.name;
-    const pods = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.pods, []).filter((pod) => pod.node === node);
-    const hostPaths = (0,_core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .listHostPaths */ .D$)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
+    const pods = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(workloads.pods, []).filter((pod) => pod.node === node);
+    const hostPaths = (0,_core_state_pods_host_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostPaths */ .D$)(workloads, node).map((each) => ({ ...each, isClaimed: false, isCertain: false }));
     return [...listVolumePaths(workloads, node, pods), ...hostPaths];
 }
 function listVolumePaths(workloads, node, pods) {
-    const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)({ ...pod, name })));
-    const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)({ ...pod, name })));
-    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.volumes, []).flatMap(({ name, path, claim, isRetained, nodeAffinity }) => {
-        const nodes = nodeAffinity && (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_8__/* .valueOr */ .dd)(workloads.nodes, []).filter((each) => (0,_core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_3__/* .matchesNode */ .ck)(nodeAffinity, each));
+    const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .keyOf */ .TN)({ ...pod, name })));
+    const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .keyOf */ .TN)({ ...pod, name })));
+    return (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(workloads.volumes, []).flatMap(({ name, path, claim, isRetained, nodeAffinity }) => {
+        const nodes = nodeAffinity && (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(workloads.nodes, []).filter((each) => (0,_core_state_pods_scheduling_js__WEBPACK_IMPORTED_MODULE_2__/* .matchesNode */ .ck)(nodeAffinity, each));
         const mayBeHere = !nodes || nodes.some((each) => each.name === node);
         if (path === '' || !mayBeHere)
             return [];
         if (claim === null)
             return { path, name: `volume ${name}`, isClaimed: false, isData: isRetained, isCertain: false };
-        const key = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .keyOf */ .TN)(claim);
+        const key = (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .keyOf */ .TN)(claim);
         if (ephemeralClaims.includes(key))
             return [];
         const isCertain = nodes?.length === 1 || usedClaims.includes(key);
@@ -29545,7 +29367,7 @@ function listVolumePaths(workloads, node, pods) {
 }
 function checkNodeStorage(change, workloads, evidence) {
     const { name } = change.host;
-    const unchecked = (why) => (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes')('unknown', [name], `The volumes on ${name} could not be checked: ${why}.`, 'Fix that, then run this again.');
+    const unchecked = (why) => (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('local-volumes')('unknown', [name], `The volumes on ${name} could not be checked: ${why}.`, 'Fix that, then run this again.');
     if (evidence.kind === 'unknown')
         return [unchecked(evidence.why)];
     const unread = [workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
@@ -29556,15 +29378,14 @@ function checkNodeStorage(change, workloads, evidence) {
     const space = copy === null ? [] : [checkSpace(change, copy)];
     return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
 }
-const describeOverride = () => `To abandon the data, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
 function checkSpace({ host: { name }, role }, copy) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('disk-space');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('disk-space');
     if (copy === 'unmeasured')
         return result('unknown', [name], `The local-path volumes on ${name} take too long to measure here.`, 'A dry run of its promotion measures them.');
     const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
     const needed = bytes + RESERVE_BYTES;
-    const evidence = `${name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(freeBytes)} free, ` +
-        `and needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(needed)} to copy its local-path volumes and start the ${role}.`;
+    const evidence = `${name} has ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(freeBytes)} free, ` +
+        `and needs ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(needed)} to copy its local-path volumes and start the ${role}.`;
     const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
     const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
     if (freeBytes < needed)
@@ -29575,57 +29396,51 @@ function checkSpace({ host: { name }, role }, copy) {
         return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
     if (bytes < LARGE_BYTES)
         return result('pass', [name], evidence);
-    return result('warning', [name], `${name} is down while ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_9__/* .formatBytes */ .z)(bytes)} of local-path volumes are copied. ` +
-        `The originals stay in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .RETIRED_STORAGE */ .eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
+    return result('warning', [name], `${name} is down while ${(0,_core_text_sizes_js__WEBPACK_IMPORTED_MODULE_8__/* .formatBytes */ .z)(bytes)} of local-path volumes are copied. ` +
+        `The originals stay in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .RETIRED_STORAGE */ .eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
 }
 function checkLosses({ host, role, isRestart }, uses, { lostPaths, lostImages }) {
     const { name } = host;
     const lost = uses.filter((use) => lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)));
-    const blocks = (use) => use.isClaimed || (use.isData && (0,_scope_js__WEBPACK_IMPORTED_MODULE_7__/* .isRunning */ .W_)(host));
+    const blocks = (use) => use.isClaimed || (use.isData && (0,_scope_js__WEBPACK_IMPORTED_MODULE_6__/* .isRunning */ .W_)(host));
     const lostVolumes = lost.filter(blocks).map(describeUse);
     const lostFiles = lost.filter((use) => !blocks(use)).map(describeUse);
-    const needsMount = lost.some(({ path }) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .isWithin */ .UO)(path, _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3));
+    const needsMount = lost.some(({ path }) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .isWithin */ .UO)(path, _core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .STORAGE */ .O3));
     const move = needsMount
         ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
-        : `Move the data to a local-path volume in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3}.`;
+        : `Move the data to a local-path volume in ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .STORAGE */ .O3}.`;
     const release = needsMount ? '' : ' Then delete the pods, claims and PersistentVolumes that still use the old path.';
     const loss = isRestart
         ? `A restart can recreate the ${role} container on ${name}, which deletes`
         : `The ${role} container on ${name} will not have`;
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('local-volumes');
     const results = [];
     if (lostVolumes.length > 0) {
-        const evidence = `${loss} these volumes: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostVolumes)}.`;
-        const fix = `${move}${release} ${describeOverride()}`;
-        results.push({ ...result('failure', [name], evidence, fix), namesOverride: true });
+        const evidence = `${loss} these volumes: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(lostVolumes)}.`;
+        results.push(result('failure', [name], evidence, move + release));
     }
     if (lostFiles.length > 0) {
-        const evidence = `${loss} these files: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostFiles)}.`;
+        const evidence = `${loss} these files: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(lostFiles)}.`;
         results.push(result('warning', [name], evidence, `${move} A cache needs no action.`));
     }
     if (lostImages.length > 0) {
-        const evidence = `${loss} these imported images: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(lostImages)}.`;
+        const evidence = `${loss} these imported images: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(lostImages)}.`;
         results.push(result('warning', [name], evidence, 'Import them again afterwards, or push them to a registry.'));
     }
     return results;
 }
 function checkOlderData({ host: { name } }, uses, { leftovers }) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_6__/* .createResultBuilder */ .Vt)('local-volumes');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('local-volumes');
     return leftovers.map(({ source, names, isDuplicate }) => {
-        const claimed = uses.filter((use) => use.isClaimed && names.some((each) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .isWithin */ .UO)(use.path, `${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .STORAGE */ .O3}/${each}`)));
+        const claimed = uses.filter((use) => use.isClaimed && names.some((each) => (0,_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .isWithin */ .UO)(use.path, `${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .STORAGE */ .O3}/${each}`)));
         if (isDuplicate || claimed.length === 0) {
-            const evidence = `Older data in ${source} on ${name} is moved to ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_5__/* .RETIRED_STORAGE */ .eE} ` + `and not served: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}.`;
+            const evidence = `Older data in ${source} on ${name} is moved to ${_core_state_volumes_js__WEBPACK_IMPORTED_MODULE_4__/* .RETIRED_STORAGE */ .eE} ` + `and not served: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}.`;
             return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
         }
         const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this role ` +
-            `change would set the data aside: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(claimed.map(describeUse))}.`;
-        const fix = `Restore the data first, with the command that ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ)} prints. ${describeOverride()}`;
-        return {
-            ...result('failure', [name], evidence, fix),
-            actions: [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ],
-            namesOverride: true,
-            isAboutLeftovers: true,
-        };
+            `change would set the data aside: ${(0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(claimed.map(describeUse))}.`;
+        const fix = `Restore the data first, with the command that ${(0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ)} prints.`;
+        return { ...result('failure', [name], evidence, fix), actions: [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .STATUS */ .XQ], isAboutLeftovers: true };
     });
 }
 
@@ -31300,8 +31115,7 @@ function preflightBlocks(preflight, summary) {
 }
 function describeWarning(result) {
     const prefix = result.status === 'warning' ? '' : `${result.code} (${formatStatus(result)}): `;
-    const fix = result.effect === 'ignored' && result.namesOverride ? null : result.fix;
-    return `${prefix}${result.evidence} ${fix ?? ''}`.trim();
+    return `${prefix}${result.evidence} ${result.fix ?? ''}`.trim();
 }
 function formatStatus({ status, effect }) {
     return `${status}${EFFECT_SUFFIXES[effect]}`;
@@ -31427,30 +31241,14 @@ function describeUnmanaged(cluster) {
 /* harmony export */   _5: () => (/* binding */ isUnchanged),
 /* harmony export */   h0: () => (/* binding */ listReportedFailures)
 /* harmony export */ });
-/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35566);
-/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2186);
-/* harmony import */ var _group_findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68400);
+/* harmony import */ var _core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75643);
+/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35566);
+/* harmony import */ var _core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2186);
+/* harmony import */ var _group_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68400);
 
 
 
-const HOST_NOTES = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change', 'taken-out'];
-const GROUP_BY_CODE = {
-    'readable-secret': 'warnings',
-    'secrets-remain': 'warnings',
-    'workloads-not-ready': 'warnings',
-    'node-tainted': 'warnings',
-    'pods-stranded': 'warnings',
-    'pods-deleted': 'warnings',
-    'role-flags': 'warnings',
-    'runs-on-node': 'warnings',
-    'playbook-restarts': 'warnings',
-    'hosts-headscale': 'warnings',
-    'data-loss': 'risks',
-    unfenced: 'risks',
-    'setting-differs': 'risks',
-    'leftover-keys': 'leftoverKeys',
-    'node-state': 'nodeStates',
-};
+
 const URGENT_WARNINGS = [
     'removed-still-listed',
     'pin-differs',
@@ -31470,19 +31268,19 @@ function selectFindings(plan) {
             return 'symptoms';
         return classifyNote(note);
     });
-    const itemsOf = (group) => (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(notes[group] ?? [], cluster);
+    const itemsOf = (group) => (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(notes[group] ?? [], cluster);
     const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
     const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
-    const isWholeCluster = (0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'adopt') || (0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'stop-managing');
+    const isWholeCluster = (0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGoal */ .st)(plan, 'adopt') || (0,_core_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGoal */ .st)(plan, 'stop-managing');
     const leftOut = notes.warnings?.filter(({ code }) => isWholeCluster && code === 'unreachable') ?? [];
     const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
     return {
         situation: itemsOf('situation'),
-        symptoms: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(symptoms, cluster),
-        errors: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(cluster.problems, cluster),
-        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(refusals, cluster),
+        symptoms: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(symptoms, cluster),
+        errors: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(cluster.problems, cluster),
+        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(refusals, cluster),
         refusalLabel: chooseRefusalLabel(plan, refusals),
-        warnings: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)([...new Set([...leftOut, ...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings])], cluster),
+        warnings: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)([...new Set([...leftOut, ...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings])], cluster),
         risks: itemsOf('risks'),
         remedies: itemsOf('remedies'),
         remarks: itemsOf('remarks'),
@@ -31500,7 +31298,7 @@ function chooseRefusalLabel({ drift }, refusals) {
 function isCausedByAnotherProblem(notice, plan) {
     if (notice.isSymptom === true)
         return true;
-    return (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_0__/* .findCausingRefusal */ .cK)(notice, plan.refusals) !== undefined;
+    return (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .findCausingRefusal */ .cK)(notice, plan.refusals) !== undefined;
 }
 function isSymptomNote(note, plan) {
     if (isCausedByAnotherProblem(note, plan))
@@ -31517,22 +31315,20 @@ function isWholeRunRefused({ refusals }) {
 }
 function withoutFix(notice) {
     const observation = notice.advice?.cause ?? notice.message;
-    return (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_0__/* .withNewMessage */ .Ev)(notice, observation);
+    return (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .withNewMessage */ .Ev)(notice, observation);
 }
 function classifyNote(note) {
     if (note.isSituation)
         return 'situation';
     if (note.isBackground)
         return 'background';
-    if (isHostNote(note))
-        return 'warnings';
-    const group = GROUP_BY_CODE[note.code];
+    const { group } = (0,_core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .propertiesOf */ .P)(note);
     if (group !== undefined)
-        return group;
+        return group === 'hosts' ? 'warnings' : group;
     return note.remedy === undefined ? 'remarks' : 'remedies';
 }
-function isHostNote({ code }) {
-    return HOST_NOTES.includes(code);
+function isHostNote(note) {
+    return (0,_core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .propertiesOf */ .P)(note).group === 'hosts';
 }
 function repeatsRefusal({ code, hosts }, { refusals }) {
     if (code === 'unfinished-migration')
@@ -36977,7 +36773,7 @@ function newestSnapshot({ datastores }, hosts) {
 /* harmony export */   AJ: () => (/* binding */ adviseOnJobs),
 /* harmony export */   HZ: () => (/* binding */ adviseToWait),
 /* harmony export */   c0: () => (/* binding */ describeBudgets),
-/* harmony export */   mo: () => (/* binding */ offerBudgetOverride),
+/* harmony export */   jX: () => (/* binding */ offerOverride),
 /* harmony export */   rI: () => (/* binding */ offerConsentForFiles),
 /* harmony export */   ri: () => (/* binding */ adviseOnFiles),
 /* harmony export */   y9: () => (/* binding */ adviseOnBudgets)
@@ -36990,22 +36786,28 @@ function newestSnapshot({ datastores }, hosts) {
 
 const CONSENT = `give it the annotation ${_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .SAFE_TO_EVICT */ .gG}: "true"`;
 function adviseOnBarePods() {
-    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}. For one run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('bare-pods')}.`;
+    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}.`;
 }
 function offerConsentForFiles() {
     return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
 }
 function adviseOnFiles(node) {
-    return `If such a pod has no other replica, give it the nodeSelector kubernetes.io/hostname: ${node}. Otherwise move its data to a local-path volume. ${offerConsentForFiles()} To leave the files behind in this run, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('local-volumes')}.`;
+    return `If such a pod has no other replica, give it the nodeSelector kubernetes.io/hostname: ${node}. Otherwise move its data to a local-path volume. ${offerConsentForFiles()}`;
 }
 function adviseToWait() {
     return `Wait, and run this again, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}.`;
 }
 function adviseOnJobs() {
-    return `Retry when they have finished, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}. To interrupt them, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('jobs')}.`;
+    return `Retry when they have finished, or increase ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionToChange */ .fN)('drain-timeout')}.`;
 }
-function offerBudgetOverride() {
-    return `To let the drain delete the pods in spite of their budgets, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('disruption-budgets')}.`;
+const OVERRIDES = {
+    'bare-pods': 'To delete it in this run',
+    'local-volumes': 'To abandon the data',
+    jobs: 'To interrupt them',
+    'disruption-budgets': 'To let the drain delete the pods in spite of their budgets',
+};
+function offerOverride(check) {
+    return `${OVERRIDES[check] ?? 'To proceed anyway'}, set ${(0,_core_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)(check)}.`;
 }
 function adviseOnBudgets(pods, view) {
     const edits = pods.map((pod) => chooseEdit(pod, view));
@@ -37732,6 +37534,7 @@ function listGainedTaints(before, taints) {
 /* harmony export */   LH: () => (/* binding */ openDeadline),
 /* harmony export */   Lb: () => (/* binding */ nodeBeforeRestart),
 /* harmony export */   OG: () => (/* binding */ stateBeforeRestart),
+/* harmony export */   _E: () => (/* binding */ hasTurn),
 /* harmony export */   hy: () => (/* binding */ currentMaintenance),
 /* harmony export */   wI: () => (/* binding */ ownMaintenance),
 /* harmony export */   xH: () => (/* binding */ hasActiveGuards)
@@ -37752,6 +37555,10 @@ function ownMaintenance(facts) {
     const record = currentMaintenance(facts);
     const request = facts.state.intent.maintenance;
     return record && request && (0,_core_operations_restart_record_js__WEBPACK_IMPORTED_MODULE_1__/* .isRecordOf */ .v)(record, request) ? record : null;
+}
+function hasTurn(facts, { name }) {
+    const record = currentMaintenance(facts);
+    return name === (record?.active?.host ?? record?.pending.find((each) => facts.host(each)?.current != null));
 }
 function openDeadline(facts) {
     const { active, usesCommand } = currentMaintenance(facts) ?? {};
@@ -38765,7 +38572,7 @@ function countsAgainstCandidate({ effect, hosts }, lost) {
     return effect === 'blocks' || (effect === 'waived' && !concernsOnlyLostServers);
 }
 function toPublishedCandidate(candidate, { volumes }) {
-    const hasVolumeWarning = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(volumes.get(candidate.host) ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .known */ .eO)([]), []).length > 0;
+    const hasVolumeWarning = (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(volumes?.get(candidate.host) ?? (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .known */ .eO)([]), []).length > 0;
     const findings = candidate.findings.flatMap(({ code, blocks, message, isAboutLeftovers }) => {
         const repeatsVolumeWarning = isAboutLeftovers && hasVolumeWarning;
         if (!repeatsVolumeWarning)
@@ -38803,11 +38610,11 @@ function toStatusProblem({ code, severity, hosts, advice, symptom }) {
     const problem = { code, severity, hosts, message: text, commands: (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .formatActionCommands */ ._5)(shown), remedy };
     return symptom ? { ...problem, symptom } : problem;
 }
-function error(code, hosts, message, ...actions) {
-    return errorFromAdvice(code, hosts, (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(message, ...actions));
+function error(code, hosts, text, ...actions) {
+    return errorFromAdvice(code, hosts, (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, ...actions));
 }
-function warning(code, hosts, message, ...actions) {
-    return asWarning(error(code, hosts, message, ...actions));
+function warning(...args) {
+    return asWarning(error(...args));
 }
 function asWarning(fault) {
     return { ...fault, severity: 'warning' };
@@ -38816,10 +38623,745 @@ function errorFromAdvice(code, hosts, advice) {
     return { code, severity: 'error', hosts, advice };
 }
 function errorFromNotice(notice) {
-    return errorFromAdvice(notice.code, notice.hosts, (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice));
+    return { code: notice.code, severity: 'error', hosts: notice.hosts, advice: (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .noticeAsAdvice */ .tg)(notice) };
 }
 function errorFromInventory(problem) {
-    return error(problem.code, problem.hosts, (0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withLocation */ .w4)(problem));
+    return { code: problem.code, severity: 'error', hosts: problem.hosts, advice: (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)((0,_core_messages_problem_js__WEBPACK_IMPORTED_MODULE_3__/* .withLocation */ .w4)(problem)) };
+}
+
+
+/***/ }),
+
+/***/ 3885:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  H: () => (/* binding */ findFaults),
+  i: () => (/* binding */ withFaults)
+});
+
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/no-login.js
+var no_login = __webpack_require__(36941);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/orphaned-guards.js
+var orphaned_guards = __webpack_require__(93377);
+// EXTERNAL MODULE: ./lib/core/diagnosis/situation.js
+var situation = __webpack_require__(53017);
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/drift.js
+var drift = __webpack_require__(41831);
+// EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
+var operations_advice = __webpack_require__(85881);
+// EXTERNAL MODULE: ./lib/core/operations/code-properties.js
+var code_properties = __webpack_require__(75643);
+// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
+var own_pod = __webpack_require__(24810);
+// EXTERNAL MODULE: ./lib/core/fleet/compare-flags.js
+var compare_flags = __webpack_require__(3969);
+// EXTERNAL MODULE: ./lib/core/fleet/node-flags.js
+var node_flags = __webpack_require__(53268);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/advice.js
+var advice = __webpack_require__(67322);
+// EXTERNAL MODULE: ./lib/core/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(22872);
+// EXTERNAL MODULE: ./lib/core/state/restart/outdated-settings.js
+var outdated_settings = __webpack_require__(2351);
+// EXTERNAL MODULE: ./lib/core/text/lists.js
+var lists = __webpack_require__(35498);
+// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
+var finding = __webpack_require__(38668);
+;// CONCATENATED MODULE: ./lib/core/diagnosis/cluster/settings.js
+
+
+
+
+
+
+
+function findOutdatedSettings(facts) {
+    const outdated = facts.hosts.filter(outdated_settings/* hasOutdatedSettings */.Cl);
+    if (outdated.length === 0)
+        return [];
+    const causes = [...Map.groupBy(outdated, ({ desiredRole }) => desiredRole).values()].map((group) => `k3s on ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(group))} differs from the inventory in ${(0,node_flags/* formatFlags */.dg)(group.flatMap(outdated_settings/* listOutdatedFlags */.iq))}.`);
+    const critical = outdated
+        .filter(({ desiredRole }) => desiredRole === 'server')
+        .flatMap((host) => (0,compare_flags/* listCriticalChanges */.vx)((0,outdated_settings/* listOutdatedFlags */.iq)(host), (0,outdated_settings/* listComparedFlags */.jM)(host), host.node?.flags ?? []));
+    const unfinished = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.mode;
+    const fix = unfinished
+        ? `First finish the ${unfinished}.`
+        : (0,advice/* adviseOnSettings */.xk)(facts.state.desired.cluster, { isDetectable: true, critical });
+    return [{ ...(0,finding/* finding */.gk)(causes.join(' '), fix), hosts: (0,lists/* namesOf */.eZ)(outdated) }];
+}
+
+// EXTERNAL MODULE: ./lib/core/cache/memoize.js
+var memoize = __webpack_require__(94834);
+// EXTERNAL MODULE: ./lib/core/fleet/k3s-version.js
+var k3s_version = __webpack_require__(3126);
+// EXTERNAL MODULE: ./lib/core/fleet/tools/collection-headscale.js
+var collection_headscale = __webpack_require__(37955);
+// EXTERNAL MODULE: ./lib/core/messages/option-names.js
+var option_names = __webpack_require__(38758);
+// EXTERNAL MODULE: ./lib/core/operations/remedy.js
+var remedy = __webpack_require__(63412);
+// EXTERNAL MODULE: ./lib/core/state/lost-hosts/absence.js
+var absence = __webpack_require__(8345);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/faults.js
+var upgrade_faults = __webpack_require__(74053);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/out-of-turn.js
+var out_of_turn = __webpack_require__(92336);
+// EXTERNAL MODULE: ./lib/core/state/upgrade/progress.js
+var progress = __webpack_require__(32491);
+;// CONCATENATED MODULE: ./lib/core/diagnosis/cluster/versions.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+function findVersionDifferences(facts, versions) {
+    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.target)
+        return [];
+    const hosts = facts.hosts.filter((host) => !(0,absence/* isDeferred */.uF)(facts, host) && !isAhead(facts, host));
+    const differences = hosts.flatMap((host) => {
+        const declared = host.host.k3sVersion;
+        const running = host.node?.version ?? versions?.get(host.name);
+        if (!declared || !running || !(0,k3s_version/* versionsDiffer */.Oi)(declared.text, running))
+            return [];
+        return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
+    });
+    return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
+        const group = entries.map(({ host }) => host);
+        return { ...(0,finding/* finding */.gk)(`${cause} on ${(0,lists/* listOf */.c3)(group)}.`, describeFix(facts, group)), hosts: (0,lists/* namesOf */.eZ)(group) };
+    });
+}
+const findOldestServerVersion = (0,memoize/* memoize */.B)((facts) => (0,k3s_version/* oldestOf */.TW)((0,out_of_turn/* serverVersions */.H)(facts).values()));
+function isAhead(facts, host) {
+    const isAgent = host.isUp('agent') && !host.entry.leaving;
+    return isAgent && (0,k3s_version/* isNewerMinor */.jO)(host.nodeVersion, findOldestServerVersion(facts));
+}
+function findAgentsAhead(facts) {
+    const oldest = findOldestServerVersion(facts);
+    const agents = facts.hosts.filter((host) => isAhead(facts, host));
+    return [...Map.groupBy(agents, ({ nodeVersion }) => nodeVersion)].map(([version, group]) => {
+        const cause = `Kubernetes does not support an agent that is newer than a server, but ${(0,lists/* listOf */.c3)(group)} ${group.length === 1 ? 'runs' : 'run'} k3s ${version} and a server ${oldest}.`;
+        const [hosts, upgrade] = [(0,lists/* namesOf */.eZ)(group), { kind: 'maintenance', mode: 'upgrade' }];
+        const adoption = facts.isKnownUnadopted ? [remedy/* APPLY */.pJ] : [];
+        const isWithinReach = (0,k3s_version/* minorReleaseOf */.oG)(version) === ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? 0) + 1;
+        if (isWithinReach &&
+            facts.hosts.some((host) => host.hasServer && (0,k3s_version/* isNewerMinor */.jO)(host.declaredVersion, host.nodeVersion)))
+            return { ...(0,finding/* finding */.gk)(cause, 'To upgrade the servers, run:', ...adoption, upgrade), hosts };
+        const other = group.find((host) => (0,k3s_version/* minorReleaseOf */.oG)((0,progress/* targetVersionOf */.FO)(host)) !== (0,k3s_version/* minorReleaseOf */.oG)(oldest));
+        const edit = other ? `declare ${(0,advice/* spellForInventory */.kL)(other.host, oldest)} for ${(0,lists/* listOf */.c3)(group)}, and ` : '';
+        const downgrades = hosts.map((host) => ({ ...upgrade, host, ignorePreflight: ['upgrade-path'] }));
+        return { ...(0,finding/* finding */.gk)(cause, `To downgrade, ${edit}run:`, ...adoption, ...downgrades), hosts };
+    });
+}
+function describeFix(facts, hosts) {
+    const faults = hosts.flatMap((host) => (0,upgrade_faults/* findUpgradeFaults */.VH)(facts, host));
+    const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
+    if (isDowngrade && (0,progress/* runsHaltedRelease */.CJ)(facts, hosts))
+        return `That release has failed or was abandoned. To go back, ${(0,upgrade_faults/* adviseDowngradeOf */.zF)(hosts)}`;
+    if (isDowngrade)
+        return `Declare the version that runs. To downgrade k3s instead, ${(0,upgrade_faults/* adviseDowngradeOf */.zF)(hosts)}`;
+    const tooOld = hosts.find((host) => (0,k3s_version/* isOlderThan */.UM)(host.nodeVersion, k3s_version/* OLDEST_SUPPORTED */.nq));
+    if (tooOld !== undefined)
+        return (0,advice/* adviseOnOldVersion */.Hy)(tooOld.host);
+    if (faults[0] !== undefined)
+        return faults[0].message;
+    const issue = hosts
+        .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
+        .flatMap((host) => (0,upgrade_faults/* findUpgradeIssues */._L)(facts, host))
+        .find(({ isInferred }) => !isInferred);
+    if (issue !== undefined)
+        return `${issue.cause} ${issue.fix}`;
+    const manual = (0,progress/* findManualUpgrade */.AH)(facts);
+    if (manual !== undefined)
+        return `${(0,collection_headscale/* explainManualRestart */.Hb)(manual)} ${(0,collection_headscale/* adviseManualRestart */.Uo)('upgrade')}`;
+    if ((0,progress/* listHaltedHosts */.UU)(facts).some((host) => hosts.includes(host))) {
+        const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
+        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,option_names/* commandFor */.Fw)('upgrade')}.`;
+    }
+    if (!(0,progress/* upgradesOnApply */.$c)(facts))
+        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,option_names/* commandFor */.Fw)('upgrade')}.`;
+    return `Once the cluster is healthy, run ${(0,option_names/* commandFor */.Fw)('apply')}, which upgrades k3s.`;
+}
+
+// EXTERNAL MODULE: ./lib/core/diagnosis/views/status.js
+var views_status = __webpack_require__(63080);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
+var bad_release = __webpack_require__(40488);
+// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
+var unfinished = __webpack_require__(63518);
+// EXTERNAL MODULE: ./lib/core/state/role-controller.js
+var role_controller = __webpack_require__(3086);
+// EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
+var host_commands = __webpack_require__(95485);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/advice.js + 1 modules
+var outage_advice = __webpack_require__(87315);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/former-servers.js
+var former_servers = __webpack_require__(90553);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/lost-quorum.js
+var lost_quorum = __webpack_require__(66729);
+// EXTERNAL MODULE: ./lib/core/diagnosis/outage/sqlite-backup.js
+var sqlite_backup = __webpack_require__(88896);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/notes.js
+var notes = __webpack_require__(13738);
+// EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
+var recovery_unfinished = __webpack_require__(99717);
+// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
+var rules_blockers = __webpack_require__(80596);
+// EXTERNAL MODULE: ./lib/core/state/etcd/regaining-quorum.js
+var regaining_quorum = __webpack_require__(68498);
+// EXTERNAL MODULE: ./lib/core/state/etcd/voters.js
+var voters = __webpack_require__(14717);
+// EXTERNAL MODULE: ./lib/core/status/fault.js
+var fault = __webpack_require__(50418);
+// EXTERNAL MODULE: ./lib/core/status/quorum.js
+var status_quorum = __webpack_require__(98333);
+;// CONCATENATED MODULE: ./lib/core/status/availability.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function checkAvailability(facts, readings, evidence) {
+    const recoveryErrors = listRecoveryErrors(facts);
+    if (recoveryErrors.length > 0)
+        return recoveryErrors;
+    const knownCauses = (0,views_status/* diagnoseCluster */.lw)(facts, 'outage');
+    if (knownCauses.length > 0)
+        return knownCauses;
+    const refusals = (0,rules_blockers/* blockersBesidesOutage */.A8)(facts);
+    const ordinaryRefusals = refusals.filter(({ situation }) => !situation);
+    const blockers = [...(0,notes/* supersededNotes */.G)(facts), ...ordinaryRefusals].map(fault/* errorFromNotice */.rn);
+    if (refusals.some(({ situation }) => situation === 'slow-api'))
+        return blockers;
+    const isAvailable = readings.quorum === true && facts.members.isApiUp;
+    if (isAvailable)
+        return blockers.filter(({ code }) => code !== 'two-identities');
+    if (blockersExplainOutage(facts, readings, blockers))
+        return blockers;
+    const missingServers = explainMissingServers(facts, evidence);
+    if (missingServers !== null)
+        return [missingServers];
+    return explainFailingServers(facts, readings, evidence, blockers);
+}
+function listRecoveryErrors(facts) {
+    const [marker] = facts.members.recoveries.pending;
+    if (marker !== undefined)
+        return [(0,fault/* errorFromAdvice */.tE)('recovery-pending', [marker.host], (0,recovery_unfinished/* adviseUnfinishedRecovery */.fe)(facts, marker))];
+    return (0,recovery_unfinished/* checkRecoveries */.O4)(facts).map(fault/* errorFromNotice */.rn);
+}
+function blockersExplainOutage(facts, { quorum }, blockers) {
+    const hasUnsupportedServer = blockers.some(({ code }) => code === 'unsupported-server');
+    if (hasUnsupportedServer && (0,regaining_quorum/* votersToStart */.JE)(facts).length === 0)
+        return true;
+    return blockers.length > 0 && quorum !== false;
+}
+function explainMissingServers(facts, evidence) {
+    const listServers = (0,former_servers/* adviseListingServers */.Vk)(facts);
+    const unlistedApi = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
+    const hasHungServer = facts.hosts.some((host) => host.desiredRole === 'server' && host.current?.engine?.state === 'hung');
+    if (unlistedApi !== null && hasHungServer)
+        return null;
+    if (unlistedApi !== null)
+        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers ?? unlistedApi);
+    const guarded = (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts);
+    if (guarded.length > 0)
+        return (0,fault/* errorFromAdvice */.tE)('no-majority', (0,lists/* namesOf */.eZ)(guarded), (0,outage_advice/* adviseOutage */.w)(facts, evidence));
+    const former = (0,former_servers/* listFormerServers */.E7)(facts);
+    if (former.length > 0)
+        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', (0,lists/* namesOf */.eZ)(former), (0,outage_advice/* adviseOutage */.w)(facts, evidence));
+    return listServers === null ? null : (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers);
+}
+function explainFailingServers(facts, { quorum, datastore }, evidence, blockers) {
+    const hasInstalledServer = (0,voters/* estimateMembership */.B7)(facts).expected.some((host) => (0,voters/* isObserved */.XJ)(host) && host.isProvisioned);
+    const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
+    if (!hasInstalledServer && !hasSupersededDatastore)
+        return blockers;
+    if (quorum !== true && datastore !== 'sqlite')
+        return [...blockers, (0,status_quorum/* explainLostQuorum */.N)(facts, evidence)];
+    const ownHosts = datastore === 'sqlite' ? (0,voters/* findSqliteServers */.cs)(facts) : facts.hosts.filter((host) => !(0,voters/* isForeign */.jq)(facts, host));
+    const running = ownHosts.filter((host) => host.isUp('server'));
+    if (running.length === 0)
+        return blockers;
+    const although = quorum ? ', although etcd has a leader' : '';
+    const hints = quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, running) + (0,sqlite_backup/* suggestDamagedSqlite */.Ut)(running);
+    const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
+    return [(0,fault/* error */.z3)('api-unavailable', (0,lists/* namesOf */.eZ)(running), message, ...running.map(host_commands/* readLog */.x6))];
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/diff/version-edits.js
+var version_edits = __webpack_require__(13950);
+// EXTERNAL MODULE: ./lib/core/preflight/forecast.js
+var forecast = __webpack_require__(43974);
+// EXTERNAL MODULE: ./lib/core/text/sentences.js
+var sentences = __webpack_require__(84957);
+;// CONCATENATED MODULE: ./lib/core/status/blocked-restarts.js
+
+
+
+
+
+
+
+const overlap = (one, other) => one.some((name) => other.includes(name));
+function awaitsRestart(facts, { code, hosts }) {
+    if (code === 'maintenance-pending')
+        return !(0,progress/* hasUpgradeFailed */.au)(facts);
+    if (code !== 'version-differs')
+        return (0,code_properties/* propertiesOf */.P)({ code }).fixedBy !== undefined;
+    return hosts
+        .flatMap((name) => facts.host(name) ?? [])
+        .every((host) => (0,progress/* runsOlderVersion */.BE)(host) && !(0,progress/* isHalted */.xx)(facts, host.declaredVersion));
+}
+function withBlockedRestarts(facts, problems) {
+    const isAutomatic = (0,version_edits/* isUpgradeSettingInEffect */.LI)(facts.state.desired.cluster);
+    const waiting = problems.filter((each) => awaitsRestart(facts, each));
+    const isWaiting = (hosts) => waiting.some((each) => overlap(each.hosts, hosts));
+    const failures = (facts.state.observed.forecast?.failedChecks ?? []).filter(({ change, hosts }) => {
+        if (change === 'restart')
+            return isWaiting(hosts) || (isAutomatic && !hosts.every((name) => isPinned(facts, name)));
+        return change === 'upgrade' && isAutomatic;
+    });
+    const blocked = [...new Map(failures.map((each) => [each.evidence, each])).values()];
+    const warnings = blocked.map(({ code, hosts, evidence, fix }) => {
+        const [work, next] = isWaiting(hosts) ? ['restart or upgrade', ` ${forecast/* CHECK_AGAIN */.gH}`] : ['upgrade', ''];
+        const cause = `The preflight check ${code} would refuse the next ${work}. ${evidence}`;
+        return (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('preflight', hosts, (0,operations_advice/* withCause */.wD)(cause, (0,operations_advice/* advise */.TH)(fix + next))));
+    });
+    const reduce = (problem) => {
+        const isUpgrade = (0,code_properties/* propertiesOf */.P)(problem).fixedBy === 'upgrade';
+        const isBlocked = blocked.some(({ hosts }) => (hosts.length === 0 ? isUpgrade : overlap(hosts, problem.hosts)));
+        if (!isBlocked || !waiting.includes(problem))
+            return problem;
+        return { ...problem, advice: (0,operations_advice/* advise */.TH)(problem.advice.cause ?? (0,sentences/* firstSentence */.qi)(problem.advice.text)) };
+    };
+    return [...warnings, ...problems.map(reduce)];
+}
+function isPinned(facts, name) {
+    const { role, k3sVersion: own } = facts.host(name)?.host ?? {};
+    const shared = facts.host(facts.state.desired.cluster.servers[0] ?? '')?.host.k3sVersion;
+    return role === 'agent' && own?.text !== shared?.text;
+}
+
+// EXTERNAL MODULE: ./lib/core/diagnosis/advice/disruption-warnings.js
+var disruption_warnings = __webpack_require__(13583);
+// EXTERNAL MODULE: ./lib/core/state/observed/known.js
+var known = __webpack_require__(19209);
+;// CONCATENATED MODULE: ./lib/core/status/datastore-problems.js
+
+
+
+
+
+
+
+
+const SCHEDULE = '0 */12 * * *';
+const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
+const QUOTA_WARNING_RATIO = 0.8;
+function checkDatabase(facts, { alarms, databaseBytes, quotaBytes }) {
+    if (alarms?.length) {
+        return alarms.map((alarm) => {
+            const advice = alarm === 'NOSPACE' ? adviseOnNoSpace(facts) : adviseOnCorruption();
+            return (0,fault/* errorFromAdvice */.tE)('etcd-alarm', [], (0,disruption_warnings/* addDisruptionWarnings */.m)(facts, advice));
+        });
+    }
+    const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
+    if (ratio < QUOTA_WARNING_RATIO)
+        return [];
+    const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. ` +
+        "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
+    return [(0,fault/* warning */.$e)('database-size', [], message, { kind: 'maintenance', mode: 'restart' })];
+}
+function adviseOnNoSpace(facts) {
+    const servers = (0,voters/* estimateMembership */.B7)(facts).certain.filter((host) => host.isUp('server'));
+    const restarts = servers.map((host) => (0,host_commands/* restartService */.PE)(host, 'server'));
+    const text = 'etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. ' +
+        "If the alarm returns, raise quota-backend-bytes in the servers' etcd-arg. " +
+        `Restart one server at a time, and wait until it is back before the next: ${(0,remedy/* quoteCommands */.PH)(...restarts)}.`;
+    return (0,operations_advice/* adviseInWords */.Xs)(text, ...restarts);
+}
+function adviseOnCorruption() {
+    return (0,operations_advice/* adviseInWords */.Xs)('etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl ' +
+        'alarm list". Bring back any other server that is down, or the API may stop. Stop k3s on the corrupt ' +
+        `member, which ends its jobs. Then run "etcdctl alarm disarm" and ${(0,option_names/* commandFor */.Fw)('rejoin', 'HOST')}.`);
+}
+function checkServers({ hosts }, { datastores }) {
+    return hosts.flatMap((host) => {
+        const probe = datastores.get(host.name);
+        if (probe === undefined || !(0,voters/* isObserved */.XJ)(host) || host.isOnSqlite)
+            return [];
+        return [...checkMemberHealth(host, probe), ...checkSnapshotDirectory(host, probe)];
+    });
+}
+function checkMemberHealth(host, probe) {
+    if (!host.isHealthyVoter)
+        return [];
+    const unread = [probe.metrics, probe.health].find((each) => each.kind === 'unknown');
+    if (unread !== undefined) {
+        const message = `etcd's metrics listener on ${host.name} could not be read: ${unread.why}. ` +
+            'Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.';
+        return [(0,fault/* error */.z3)('unknown-state', [host.name], message)];
+    }
+    if ((0,known/* valueOr */.dd)(probe.health, null) !== 'unhealthy')
+        return [];
+    const message = `etcd fails its health check on ${host.name}. Fix the error in the log:`;
+    return [(0,fault/* error */.z3)('etcd-alarm', [host.name], message, (0,host_commands/* readLog */.x6)(host))];
+}
+function checkSnapshotDirectory(host, { missingSnapshotDir, snapshots }) {
+    const { name } = host;
+    if (missingSnapshotDir !== undefined && host.isUp('server') && scheduleOf(host) !== null) {
+        const message = `${name} cannot save snapshots: its etcd-snapshot-dir ${missingSnapshotDir} does not exist, ` +
+            'and k3s does not create it. Mount it, or run:';
+        return [(0,fault/* warning */.$e)('snapshot-directory', [name], message, (0,host_commands/* createDirectory */.c1)(host, missingSnapshotDir))];
+    }
+    if (snapshots.kind !== 'unknown')
+        return [];
+    if (host.runningRole === 'agent' || !host.isProvisioned || host.current?.takenDown)
+        return [];
+    const cause = `The snapshots on ${name} could not be listed: ${snapshots.why}.`;
+    return [(0,fault/* error */.z3)('unknown-state', [name], `${cause} Fix that, or correct its etcd-snapshot-dir.`)];
+}
+function scheduleOf({ node }) {
+    const flagValue = (name) => node?.flags?.findLast(({ flag }) => flag === name)?.value;
+    if (/^[t1]/i.test(flagValue('etcd-disable-snapshots') ?? ''))
+        return null;
+    return flagValue('etcd-snapshot-schedule-cron') ?? SCHEDULE;
+}
+function checkSnapshotAge(facts, { snapshot }, evidence) {
+    const newSince = snapshot.state === 'none' ? evidence.now - SNAPSHOT_MAX_AGE_SECONDS * 1000 : Infinity;
+    const isNew = ({ node }) => Date.parse(node?.readinessSince ?? '') > newSince;
+    const server = facts.hosts.find((host) => host.isHealthyVoter && scheduleOf(host) === SCHEDULE && !isNew(host));
+    const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
+    const areAllListed = (0,voters/* estimateMembership */.B7)(facts).expected.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
+    if (server === undefined || isRecent || !areAllListed)
+        return [];
+    const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
+    const apiPort = facts.state.desired.cluster.settings?.apiPort;
+    return [(0,fault/* warning */.$e)('no-recent-snapshot', [], message, (0,host_commands/* saveSnapshot */.Os)(server, apiPort))];
+}
+
+// EXTERNAL MODULE: ./lib/core/status/readings.js
+var readings = __webpack_require__(8125);
+;// CONCATENATED MODULE: ./lib/core/status/cluster-problems.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function findClusterProblems(facts, readings, evidence) {
+    const badRelease = (0,bad_release/* badReleaseNotes */.qL)(facts, evidence.damage ?? null).map(fault/* errorFromNotice */.rn);
+    const problems = [
+        ...checkAvailability(facts, readings, evidence),
+        ...checkLock(facts, readings, evidence),
+        ...checkDatabase(facts, readings),
+        ...checkServers(facts, evidence),
+        ...toErrors('runs-on-node', (0,own_pod/* findOwnPod */.V)(facts, evidence.runsOn ?? [])).map(fault/* asWarning */.PQ),
+        ...(0,views_status/* diagnoseCluster */.lw)(facts, 'always'),
+        ...checkSnapshotAge(facts, readings, evidence),
+        ...checkPlaybook(facts),
+        ...checkApplyRecord(facts, readings),
+        ...checkAdoption(facts, readings),
+        ...(badRelease.length > 0 ? badRelease : (0,unfinished/* maintenanceNotes */.PL)(facts).map(fault/* errorFromNotice */.rn).map(fault/* asWarning */.PQ)),
+        ...toErrors('version-skew', findAgentsAhead(facts)),
+        ...toErrors('version-differs', findVersionDifferences(facts, evidence.versions)).map(fault/* asWarning */.PQ),
+        ...toErrors('settings-outdated', findOutdatedSettings(facts)).map(fault/* asWarning */.PQ),
+    ];
+    return readings.enabled ? withBlockedRestarts(facts, problems) : problems;
+}
+function checkLock({ members }, readings, { lock, now }) {
+    if (lock.kind === 'unknown' && members.isApiUp) {
+        const message = `The cluster lock could not be read: ${lock.why}. ` +
+            'Check that "kubectl get leases --namespace=kube-system" works on a server.';
+        return [(0,fault/* error */.z3)('unknown-state', [], message)];
+    }
+    if (readings.lock.state !== 'held')
+        return [];
+    if (lock.kind === 'known' && lock.value.isSwap) {
+        if (lock.value.expiresAt >= now)
+            return [(0,fault/* warning */.$e)('locked', [], (0,role_controller/* describeSwap */.X4)(false), { kind: 'wait' })];
+        return [(0,fault/* error */.z3)('locked', [], (0,role_controller/* describeSwap */.X4)(true))];
+    }
+    const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
+    return [(0,fault/* warning */.$e)('locked', [], message, { kind: 'wait' }, remedy/* STATUS */.XQ)];
+}
+function toErrors(code, findings) {
+    return findings.map((found) => (0,fault/* errorFromAdvice */.tE)(code, found.hosts, (0,finding/* findingToAdvice */.hr)(found)));
+}
+function checkPlaybook({ state }) {
+    const code = 'playbook-drops-guards';
+    const warnings = state.desired.cluster.warnings.filter((each) => each.code === code);
+    return warnings.map((each) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromInventory */.Xy)({ ...each, code })));
+}
+function checkApplyRecord({ members, state }, { lastApplied }) {
+    if (lastApplied.state !== 'unknown')
+        return [];
+    const [server] = members.apiServers;
+    if (server === undefined)
+        return [];
+    const record = state.observed.servers.get(server.name)?.record;
+    if (record?.kind !== 'unknown')
+        return [];
+    return [(0,fault/* error */.z3)('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
+}
+function checkAdoption(facts, { enabled, lastApplied }) {
+    if (lastApplied.state === 'unknown')
+        return [];
+    if (!enabled)
+        return checkFilesAfterTurningOff(facts);
+    const guardWarnings = (0,views_status/* diagnoseCluster */.lw)(facts, 'adoption');
+    const isAdoptionRecorded = lastApplied.state === 'found';
+    const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
+    const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
+    if (isAdoptionRecorded)
+        return [...checkRoleVolumes(facts), ...checkJoinUrls(facts), ...guardWarnings];
+    if (awaitsRollout)
+        return guardWarnings;
+    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)('No apply is on record.', 'To adopt the cluster, run:', remedy/* APPLY */.pJ));
+    return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+function checkFilesAfterTurningOff({ hosts, isAdopted }) {
+    const affected = hosts.filter(({ current }) => current?.roleVolume !== undefined && current.managedFiles === 'own');
+    if (isAdopted || affected.length === 0)
+        return [];
+    const message = `fleet-role is turned off, but its files remain on ${(0,lists/* listOf */.c3)(affected)}. To remove them, run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} with ${(0,option_names/* optionValue */.TN)('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
+    return [(0,fault/* warning */.$e)('pending-change', (0,lists/* namesOf */.eZ)(affected), message)];
+}
+function checkRoleVolumes({ hosts }) {
+    const affected = hosts.filter(({ current, isHealthyVoter, isOnSqlite, runningRole }) => {
+        if (current?.roleVolume === undefined || current.obstacle !== null)
+            return false;
+        const lacksIdentity = (isHealthyVoter || isOnSqlite) && current.clusterId === null;
+        return (current.roleVolume.hasStrandedFiles || (runningRole !== null && (current.roleFile === null || lacksIdentity)));
+    });
+    if (affected.length === 0)
+        return [];
+    const cause = `The volume that k3s reads on ${(0,lists/* listOf */.c3)(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
+    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(cause, 'To restore them, run:', remedy/* APPLY */.pJ));
+    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
+}
+function checkJoinUrls(facts) {
+    if (facts.members.recoveries.isUnfinished)
+        return [];
+    const affected = facts.hosts.filter((host) => (0,readings/* lacksJoinUrl */.U4)(facts, host) && facts.joinUrls.desiredFor(host) !== '');
+    if (affected.length === 0)
+        return [];
+    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(`The guards on ${(0,lists/* listOf */.c3)(affected)} have no join URL.`, 'To restore it, run:', remedy/* APPLY */.pJ));
+    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
+}
+
+// EXTERNAL MODULE: ./lib/core/operations/refusal.js
+var refusal = __webpack_require__(35566);
+;// CONCATENATED MODULE: ./lib/core/status/host-problems.js
+
+
+
+
+
+
+
+
+const findAccessProblem = (0,views_status/* createHostProblemCheck */.e5)('access');
+const findLatentProblem = (0,views_status/* createHostProblemCheck */.e5)('leftover');
+const listOutageCauses = (0,memoize/* memoize */.B)((facts) => (0,views_status/* diagnoseCluster */.lw)(facts, 'outage'));
+function findHostProblem(facts, readings, host) {
+    if (isCoveredByClusterProblem(facts, readings, host))
+        return findAccessProblem(facts, host);
+    const problem = (0,views_status/* findRootCause */.v$)(facts, host);
+    if (problem === null)
+        return findLatentProblem(facts, host);
+    const runningRestart = (0,unfinished/* checkCommandDeadline */.wR)(facts).find(({ hosts }) => hosts.includes(host.name));
+    if (runningRestart === undefined)
+        return problem;
+    const advice = (0,operations_advice/* withCause */.wD)(`${host.name} is out of service.`, (0,refusal/* noticeAsAdvice */.tg)(runningRestart));
+    return (0,fault/* errorFromAdvice */.tE)('maintenance-pending', runningRestart.hosts, advice);
+}
+function isCoveredByClusterProblem(facts, { quorum }, host) {
+    const { isSqlite, recoveries } = facts.members;
+    const awaitsQuorum = quorum !== true && !(isSqlite && (0,voters/* findSqliteServers */.cs)(facts).includes(host)) && (0,voters/* mayBeServer */.GC)(host);
+    const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
+    const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
+    const isRecoveryUnresolved = recoveries.isUnfinished || recoveries.unconfirmedFiles.length > 0;
+    return (awaitsQuorum ||
+        (0,former_servers/* listsNoServer */.Gz)(facts) ||
+        isPartialServer ||
+        isInDiagnosedOutage ||
+        isRecoveryUnresolved ||
+        hasDoubtfulName(facts, host) ||
+        host.isSuperseded);
+}
+function hasDoubtfulName({ nodeMapping, members }, { name }) {
+    if (members.misnamedServers.some((each) => each.name === name))
+        return true;
+    return [...nodeMapping.conflicts.values()].some(({ other }) => other === name);
+}
+
+// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
+var workloads = __webpack_require__(71623);
+;// CONCATENATED MODULE: ./lib/core/status/leftover-volumes.js
+
+
+function checkLeftoverVolumes({ hosts }, { volumes }) {
+    return hosts.flatMap(({ name, host, runningRole }) => {
+        const found = volumes?.get(name);
+        if (found?.kind === 'unknown') {
+            const cause = `${name} could not be checked for volumes that a role change left behind: ${found.why}.`;
+            return (0,fault/* warning */.$e)('leftover-volumes', [name], `${cause} Fix that, then run this again.`);
+        }
+        return (found?.value ?? []).map(({ source, names, isDuplicate, command }) => {
+            const place = source.startsWith('/') ? source : `the Docker volume ${source}`;
+            const directories = (0,workloads/* listObjects */.L)(names.map((each) => `storage/${each}`));
+            const cause = `A role change on ${name} left data behind in ${place}: ${directories}.`;
+            const fix = isDuplicate
+                ? 'The node has other data there now. Copy what you still need. To set the old data aside, run:'
+                : 'Its pods need a restart once the data is restored. To restore the data, run:';
+            const action = { kind: 'move-volumes', host: name, role: runningRole ?? host.role, command };
+            return (0,fault/* warning */.$e)('leftover-volumes', [name], `${cause} ${fix}`, action);
+        });
+    });
+}
+
+// EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
+var lost_hosts = __webpack_require__(43628);
+// EXTERNAL MODULE: ./lib/core/fleet/variables.js
+var variables = __webpack_require__(71185);
+;// CONCATENATED MODULE: ./lib/core/status/lost-hosts/obsolete-entries.js
+
+
+
+
+
+function checkLostHostList(facts) {
+    const { cluster } = facts.state.desired;
+    if (!facts.isAdopted || facts.members.hasUnfinishedApply)
+        return [];
+    const names = [...new Set(cluster.lostHosts)];
+    const back = names.filter((name) => isBackInService(facts.host(name)));
+    const gone = names.filter((name) => hasLeftCluster(facts.host(name)));
+    const { file, line } = (0,lost_hosts/* lostHostsLocation */.vf)(cluster);
+    const variable = file === null ? variables/* LOST_HOSTS */.jA : `${variables/* LOST_HOSTS */.jA} (${file}:${line ?? 1})`;
+    const warnings = [];
+    if (back.length > 0) {
+        const fix = `Remove ${(0,lists/* listNames */.Zv)(back)} from ${variable}.`;
+        warnings.push(buildWarning(back, `${formatNamesWithVerb(back)} back in service.`, fix));
+    }
+    if (gone.length > 0) {
+        const fix = `Unless another cluster needs it, remove ${(0,lists/* listNames */.Zv)(gone)} from ${variable}.`;
+        warnings.push(buildWarning([], `${formatNamesWithVerb(gone)} no longer in ${cluster.name}.`, fix));
+    }
+    return warnings;
+}
+function isBackInService(host) {
+    return host !== undefined && !host.isDeclaredLost && host.isInService && host.runningRole === host.desiredRole;
+}
+function hasLeftCluster(host) {
+    if (host === undefined)
+        return true;
+    const isOnlyInEarlierCommit = host.entry.listedAt !== undefined;
+    return isOnlyInEarlierCommit && host.node === null && !host.isMember;
+}
+function buildWarning(hosts, cause, fix) {
+    return (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('lost-host', hosts, (0,operations_advice/* withCause */.wD)(cause, (0,operations_advice/* advise */.TH)(fix))));
+}
+function formatNamesWithVerb(names) {
+    return `${(0,lists/* listNames */.Zv)(names)} ${names.length === 1 ? 'is' : 'are'}`;
+}
+
+// EXTERNAL MODULE: ./lib/core/status/planned-fixes.js
+var planned_fixes = __webpack_require__(43978);
+// EXTERNAL MODULE: ./lib/core/status/pods.js
+var pods = __webpack_require__(15828);
+;// CONCATENATED MODULE: ./lib/core/status/find-faults.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function findFaults(facts, readings, evidence, apply) {
+    const { cluster } = facts.state.desired;
+    const runnable = readings.enabled && !(apply?.situation && (0,situation/* blocksEveryRun */.x5)(apply.situation)) ? apply : undefined;
+    const ofCluster = cluster.valid
+        ? findClusterProblems(facts, readings, evidence)
+        : cluster.problems.map(fault/* errorFromInventory */.Xy);
+    const ofHosts = listExaminedHosts(facts).flatMap((host) => {
+        const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
+        if (host.entry.leaving && !hasNameConflict)
+            return (apply && (0,planned_fixes/* findLeavingHostProblem */.hh)(facts, host, apply)) ?? [];
+        const problem = findHostProblem(facts, readings, host);
+        if (problem === null)
+            return [];
+        return runnable ? (0,planned_fixes/* withPlannedFix */.kV)(problem, host, runnable) : problem;
+    });
+    return [
+        ...ofCluster.map((problem) => (runnable ? (0,planned_fixes/* withPlannedStarts */.sH)(problem, runnable) : problem)),
+        ...new Map(ofHosts.map((each) => [`${each.hosts.toSorted()} ${each.advice.text}`, each])).values(),
+        ...(0,pods/* findWorkloadProblems */.X)(facts, evidence.workloads),
+        ...checkLeftoverVolumes(facts, evidence),
+        ...checkLostHostList(facts),
+    ];
+}
+function listExaminedHosts(facts) {
+    if (!facts.state.desired.cluster.valid || (0,no_login/* listHostsWithoutLogin */.F)(facts).length > 0)
+        return [];
+    return (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0 ? [] : facts.hosts;
+}
+function withFaults(plan, facts, evidence) {
+    const { steps, refusals, notes } = plan;
+    if (facts.state.desired.cluster.isEnabled !== true)
+        return notes;
+    const differs = steps.length + refusals.length > 0 || notes.some(drift/* isUnapplied */.Nt);
+    const faults = findFaults(facts, (0,readings/* readClusterValues */.bK)(facts, evidence, true), evidence);
+    const added = faults.flatMap(({ code, severity, hosts, advice }) => {
+        const { nightly, fixedBy, isIndependent } = (0,code_properties/* propertiesOf */.P)({ code });
+        const isError = severity === 'error';
+        if (nightly === null || (nightly === 'compared' && (differs || !isError)))
+            return [];
+        const mayBePlanned = fixedBy === 'rollout' || refusals.some((each) => each.code === code);
+        if (differs && mayBePlanned && !notes.some((each) => each.code === code))
+            return [];
+        return { code: code, hosts, ...(0,operations_advice/* inlineCommands */.i5)(advice), isError, isSituation: differs && isIndependent };
+    });
+    const others = notes.filter(({ code }) => code !== 'maintenance-pending' && !added.some((each) => each.code === code));
+    return [...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)), ...others];
 }
 
 
@@ -38885,6 +39427,161 @@ function explainUnusable(host, { verdict, findings }) {
 
 /***/ }),
 
+/***/ 43978:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AE: () => (/* binding */ withEachFixOnce),
+/* harmony export */   hh: () => (/* binding */ findLeavingHostProblem),
+/* harmony export */   kV: () => (/* binding */ withPlannedFix),
+/* harmony export */   sH: () => (/* binding */ withPlannedStarts)
+/* harmony export */ });
+/* harmony import */ var _core_diagnosis_views_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(63080);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
+/* harmony import */ var _core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35566);
+/* harmony import */ var _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63412);
+/* harmony import */ var _core_plan_next_apply_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(92278);
+
+
+
+
+
+const findAnyProblem = (0,_core_diagnosis_views_status_js__WEBPACK_IMPORTED_MODULE_0__/* .createHostProblemCheck */ .e5)('access', 'health', 'leftover');
+function withPlannedFix(problem, host, apply) {
+    const { name } = host;
+    const { cause, remedy } = problem.advice;
+    if (cause === undefined)
+        return problem;
+    const refusal = (0,_core_plan_next_apply_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_4__/* .findRootRefusal */ .Mm)(apply, [name]);
+    if (refusal === undefined || problem.severity !== 'error') {
+        if (advisesApply(remedy) || !isRepairedByApply(problem, host, apply))
+            return problem;
+        const fix = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('To correct that, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ), ...remedy.actions);
+        return { ...problem, advice: (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(cause, fix) };
+    }
+    if ((0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .isSameRemedy */ .t$)(refusal.remedy, remedy) || refusal.code === 'maintenance-pending')
+        return problem;
+    if (isRefusalOfHost(refusal, name))
+        return { ...problem, advice: (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(refusal) };
+    if (!mustWaitForRefusal(remedy, name, apply))
+        return problem;
+    return { ...problem, advice: (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(cause, (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(refusal)), symptom: true };
+}
+function advisesApply({ actions }) {
+    return actions[0]?.kind === 'apply';
+}
+function isRepairedByApply({ code }, host, { steps, end }) {
+    const hostAfterApply = end.host(host.name);
+    return (0,_core_plan_next_apply_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_4__/* .hasRepair */ .GX)(host, steps) && hostAfterApply !== undefined && findAnyProblem(end, hostAfterApply)?.code !== code;
+}
+function isRefusalOfHost({ causedBy, hosts }, name) {
+    return causedBy === undefined && hosts[0] === name && hosts.length <= 2;
+}
+function mustWaitForRefusal(remedy, name, apply) {
+    if (advisesApply(remedy))
+        return true;
+    const [firstAction] = remedy.actions;
+    if (apply.isClusterBlocked && firstAction !== undefined && (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .isWritingCommand */ .G2)(firstAction))
+        return true;
+    return apply.refusals.some(({ hosts, causedBy }) => hosts[0] === name && causedBy !== undefined);
+}
+function withEachFixOnce(problems) {
+    const statedRemedies = problems.filter(({ symptom }) => !symptom).map(({ advice }) => advice.remedy);
+    return problems.map((problem) => {
+        if (!problem.symptom)
+            return problem;
+        const { cause = '', remedy } = problem.advice;
+        if (statedRemedies.some((each) => (0,_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .isSameRemedy */ .t$)(each, remedy))) {
+            return { ...problem, advice: { cause, text: cause, remedy, shown: [] } };
+        }
+        statedRemedies.push(remedy);
+        const { symptom: _, ...standalone } = problem;
+        return standalone;
+    });
+}
+function withPlannedStarts(problem, { steps }) {
+    const { advice } = problem;
+    const started = steps.filter((step) => step.action === 'start-service' && step.restoresApi).map(({ host }) => host);
+    const { actions } = advice.remedy;
+    if (!actions.every((action) => action.kind === 'start' && started.includes(action.host)))
+        return problem;
+    return { ...problem, advice: { ...advice, shown: [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ], remedy: { actions: [_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ], fallback: actions } } };
+}
+function findLeavingHostProblem({ members }, host, apply) {
+    const { name, isMember } = host;
+    const mayBeMember = isMember || (host.host.nodeName === null && !members.areAllMatched);
+    const isPlanned = apply.steps.some((step) => step.host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
+    if (!isPlanned && !mayBeMember)
+        return null;
+    const refusal = (0,_core_plan_next_apply_plan_next_apply_js__WEBPACK_IMPORTED_MODULE_4__/* .findRootRefusal */ .Mm)(apply, [name]);
+    const fix = refusal === undefined ? (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('To remove it, run:', _core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ) : (0,_core_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(refusal);
+    const advice = (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
+    if (mayBeMember)
+        return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
+    return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };
+}
+
+
+/***/ }),
+
+/***/ 15828:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B: () => (/* binding */ explainUnreadWorkloads),
+/* harmony export */   X: () => (/* binding */ findWorkloadProblems)
+/* harmony export */ });
+/* harmony import */ var _core_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95485);
+/* harmony import */ var _core_diagnosis_lost_hosts_pods_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44524);
+/* harmony import */ var _core_state_pods_dns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58889);
+/* harmony import */ var _core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(58581);
+/* harmony import */ var _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71623);
+/* harmony import */ var _fault_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50418);
+
+
+
+
+
+
+function findWorkloadProblems(facts, workloads) {
+    const server = facts.host(facts.members.apiServers[0]?.name ?? '');
+    if (workloads === null || server === undefined)
+        return [];
+    const problems = [...checkDns(server, workloads)];
+    const unschedulable = (0,_core_state_pods_unschedulable_js__WEBPACK_IMPORTED_MODULE_3__/* .describeUnschedulable */ .PE)(workloads);
+    if (unschedulable !== null)
+        problems.push((0,_fault_js__WEBPACK_IMPORTED_MODULE_5__/* .warning */ .$e)('pods-stranded', [], unschedulable));
+    return problems;
+}
+function explainUnreadWorkloads(workloads) {
+    return [workloads?.pods, workloads?.nodes, workloads?.dns].find((each) => each?.kind === 'unknown')?.why ?? null;
+}
+function checkDns(server, { pods, nodes, dns }) {
+    if (pods.kind === 'unknown' || nodes.kind === 'unknown' || dns.kind === 'unknown')
+        return [];
+    if (dns.value === 'disabled' || (0,_core_state_pods_dns_js__WEBPACK_IMPORTED_MODULE_2__/* .readyDnsPods */ .pt)(pods.value, nodes.value).length > 0)
+        return [];
+    if (dns.value === 'scaled-to-zero') {
+        const scaleUp = (0,_core_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__/* .kubectlOn */ .Gs)('scale-dns', server, (0,_core_state_pods_dns_js__WEBPACK_IMPORTED_MODULE_2__/* .scaleDnsArguments */ .E1)(1));
+        return [buildDnsError('its Deployment is scaled to 0. Scale it up:', scaleUp)];
+    }
+    const pod = pods.value.find(_core_state_pods_dns_js__WEBPACK_IMPORTED_MODULE_2__/* .isDnsPod */ .Lu);
+    if (pod !== undefined && nodes.value.some(({ name, ready }) => name === pod.node && !ready)) {
+        const deletePod = (0,_core_diagnosis_lost_hosts_pods_js__WEBPACK_IMPORTED_MODULE_1__/* .deletePods */ .AI)(server, ['-n', _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .SYSTEM_NAMESPACE */ .eG, pod.name]);
+        return [buildDnsError(`its pod is on ${pod.node}, whose Node is not Ready. ${_core_diagnosis_lost_hosts_pods_js__WEBPACK_IMPORTED_MODULE_1__/* .EVICT_NOW */ .F}`, deletePod)];
+    }
+    const cause = pod === undefined ? 'its Deployment has no pod' : (0,_core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnready */ .On)(pod);
+    const resource = pod === undefined ? 'deployment' : 'pod';
+    const showEvents = (0,_core_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__/* .kubectlOn */ .Gs)('read-log', server, ['describe', resource, '-n', _core_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .SYSTEM_NAMESPACE */ .eG, '-l', _core_state_pods_dns_js__WEBPACK_IMPORTED_MODULE_2__/* .DNS_SELECTOR */ .OW]);
+    return [buildDnsError(`${cause}. Fix the error in its events:`, showEvents)];
+}
+function buildDnsError(causeAndFix, command) {
+    return (0,_fault_js__WEBPACK_IMPORTED_MODULE_5__/* .error */ .z3)('dns-down', [], `Cluster DNS is down, so no job can resolve a name: ${causeAndFix}`, command);
+}
+
+
+/***/ }),
+
 /***/ 78847:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -38907,7 +39604,7 @@ function checkLeftoverKeys({ hosts }, { keys }, isHealthy) {
     const warnings = [];
     const hostsWithKeys = [];
     for (const host of hosts) {
-        const found = keys.get(host.name);
+        const found = keys?.get(host.name);
         if (found?.kind === 'known' && !found.value.paths.every(_core_state_purge_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .isManifest */ .Yh))
             hostsWithKeys.push(host);
         const wasServer = host.current?.clusterId != null;
@@ -38927,6 +39624,220 @@ function warnAboutKeys(hosts, isHealthy) {
     if (!isHealthy)
         return (0,_fault_js__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e)('leftover-keys', names, `${cause} Keep them until the cluster is healthy.`);
     return (0,_fault_js__WEBPACK_IMPORTED_MODULE_2__/* .warning */ .$e)('leftover-keys', names, `${cause} To delete them, run:`, ...names.map(_core_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .purgeKeys */ .IT));
+}
+
+
+/***/ }),
+
+/***/ 98333:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   N: () => (/* binding */ explainLostQuorum),
+/* harmony export */   c: () => (/* binding */ hasQuorum)
+/* harmony export */ });
+/* harmony import */ var _core_diagnosis_outage_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87315);
+/* harmony import */ var _core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85881);
+/* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57735);
+/* harmony import */ var _core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35603);
+/* harmony import */ var _core_state_etcd_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(97774);
+/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14717);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43786);
+/* harmony import */ var _core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35498);
+/* harmony import */ var _fault_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50418);
+
+
+
+
+
+
+
+
+
+
+function hasQuorum(facts, evidence) {
+    const { members, state } = facts;
+    if (facts.hosts.some(({ name }) => (0,_core_state_etcd_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUnfinishedMigration */ .Q)(state.observed, name)))
+        return null;
+    const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
+    if (responses.some(({ ready }) => (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(ready, false)))
+        return true;
+    const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
+    if (!members.isApiUp && hasConflict)
+        return null;
+    if (evidence.routeToApi !== undefined && (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(evidence.routeToApi, null) !== null)
+        return null;
+    const { expected, possible } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts);
+    const possibleVoters = possible.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isForeign */ .jq)(facts, host));
+    const seesLeader = ({ name }) => (0,_core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .isInQuorum */ .pH)(evidence.datastores.get(name));
+    if (possibleVoters.some(seesLeader))
+        return true;
+    if (possibleVoters.some((host) => seesLeader(host) === false))
+        return false;
+    const mayVote = possibleVoters.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) || (host.isUp('server') && (0,_core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerFault */ .tZ)(host, evidence) !== 'damaged'));
+    return expected.length > 0 && mayVote.length < (0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .N)(expected.length) ? false : null;
+}
+function explainLostQuorum(facts, evidence) {
+    const { certain, expected } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts);
+    const running = certain.filter((host) => host.isUp('server') && (0,_core_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerFault */ .tZ)(host, evidence) === null).length;
+    const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
+    const cause = `${verdict}: it needs ${(0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .N)(expected.length)} of ${expected.length} servers, ` +
+        `and ${running} ${running === 1 ? 'is' : 'are'} known to run with a datastore.`;
+    return (0,_fault_js__WEBPACK_IMPORTED_MODULE_4__/* .errorFromAdvice */ .tE)('no-majority', (0,_core_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(expected), (0,_core_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(cause, (0,_core_diagnosis_outage_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOutage */ .w)(facts, evidence)));
+}
+
+
+/***/ }),
+
+/***/ 8125:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   U4: () => (/* binding */ lacksJoinUrl),
+/* harmony export */   bK: () => (/* binding */ readClusterValues),
+/* harmony export */   bp: () => (/* binding */ readHostStatus)
+/* harmony export */ });
+/* harmony import */ var _core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50264);
+/* harmony import */ var _core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57735);
+/* harmony import */ var _core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14717);
+/* harmony import */ var _core_state_observed_clocks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(47935);
+/* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19209);
+/* harmony import */ var _core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43786);
+/* harmony import */ var _quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98333);
+
+
+
+
+
+
+
+function readClusterValues(facts, evidence, enabled) {
+    const { members } = facts;
+    const { datastore, expected } = (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .estimateMembership */ .B7)(facts);
+    const servers = expected.filter((host) => !(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .isForeign */ .jq)(facts, host));
+    const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
+    const quorum = (0,_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .hasQuorum */ .c)(facts, evidence);
+    const hasTrustedList = members.voters.length > 0 && members.untrustedReason === null;
+    const voters = hasTrustedList ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
+    const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
+    const quotas = servers.flatMap(({ name }) => (0,_core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .metricsOf */ .Ps)(evidence, name)?.quotaBytes ?? []);
+    return {
+        enabled,
+        datastore,
+        quorum,
+        voters,
+        faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : computeFaultTolerance(voters, servers),
+        databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
+        quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
+        alarms: readAlarms(probes, datastore),
+        snapshot: readNewestSnapshot(servers, evidence),
+        lastApplied: readLastApplied(facts),
+        lock: readLock(facts, evidence),
+    };
+}
+function computeFaultTolerance(voters, servers) {
+    if (voters === null || servers.some((host) => host.unknownReadiness !== null))
+        return null;
+    return Math.max(0, voters.healthy - (0,_core_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_0__/* .quorumOf */ .N)(voters.total));
+}
+function readAlarms(probes, datastore) {
+    const health = probes.map((probe) => (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(probe.health, null));
+    const alarms = ['CORRUPT', 'NOSPACE'].filter((alarm) => health.includes(alarm));
+    const isKnown = alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite';
+    return isKnown ? alarms : null;
+}
+function readNewestSnapshot(servers, evidence) {
+    const newest = (0,_core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .newestSnapshot */ .pZ)(evidence, servers);
+    if (newest === null) {
+        const areAllListed = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
+        return { state: areAllListed && servers.length > 0 ? 'none' : 'unknown' };
+    }
+    const { host, path, createdAt } = newest;
+    const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
+    return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
+}
+function readLastApplied({ members, state }) {
+    const { record, isRecordKnown } = members;
+    const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
+    if (record !== null)
+        return { state: 'found', commit: record.commit, repository: record.repository, relation };
+    return { state: isRecordKnown ? 'none' : 'unknown' };
+}
+function readLock(facts, { lock, now }) {
+    if (lock.kind === 'unknown')
+        return { state: 'unknown' };
+    const { holder, isSwap, expiresAt } = lock.value;
+    if (holder === null)
+        return { state: 'free' };
+    const earliestNow = now - Math.max(0, (0,_core_state_observed_clocks_js__WEBPACK_IMPORTED_MODULE_2__/* .compareClocks */ .P)(facts).runnerError);
+    return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
+}
+function readHostStatus(facts, evidence, host) {
+    const { name, node, runningRole } = host;
+    const service = findRelevantService(host);
+    return {
+        name,
+        node: host.host.nodeName,
+        declaredRole: host.host.role,
+        runningRole,
+        service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
+        ready: readReadiness(facts, host, service),
+        cordoned: node?.unschedulable ?? null,
+        ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
+        etcd: readEtcdState(facts, evidence, host),
+        k3sVersion: node?.version ?? evidence.versions?.get(name) ?? null,
+        guards: readGuards(facts, host, service),
+    };
+}
+function findRelevantService(host) {
+    const declaredRole = host.host.role;
+    const installedRole = [declaredRole, ..._core_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLES */ .gg].find((role) => host.service(role)?.state !== 'absent');
+    return host.service(host.runningRole ?? installedRole ?? declaredRole);
+}
+function readReadiness({ members }, host, service) {
+    const isStopped = service !== null && host.runningRole === null;
+    if (isStopped)
+        return false;
+    if (host.node !== null)
+        return host.node.ready;
+    const isKnownToLackNode = members.nodes !== null && host.host.nodeName !== null;
+    return isKnownToLackNode ? false : null;
+}
+function readGuards(facts, host, service) {
+    if (service === null)
+        return 'unknown';
+    const hasFiles = host.hasRoleFile && !host.current?.roleVolume?.hasStrandedFiles && !lacksJoinUrl(facts, host);
+    if (service.guarded && hasFiles)
+        return 'active';
+    return host.current?.hasGuards ? 'inactive' : 'none';
+}
+function lacksJoinUrl(facts, host) {
+    const hasPeers = facts.members.all.length > 1 || (0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .estimateMembership */ .B7)(facts).expected.some((other) => other !== host);
+    return hasPeers && host.current?.roleFile === 'server' && host.current.joinUrl === '';
+}
+function readEtcdState(facts, evidence, host) {
+    const { member, current } = host;
+    const metrics = (0,_core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .metricsOf */ .Ps)(evidence, host.name);
+    if ((0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .isForeign */ .jq)(facts, host))
+        return 'foreign';
+    if (current !== null && (0,_core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(current.tombstone, false))
+        return 'removed';
+    if (metrics?.hasLeader === false)
+        return 'no-leader';
+    if (member !== 'voter' && member !== 'unknown')
+        return member;
+    if (metrics?.isLeader)
+        return 'leader';
+    if (host.isHealthyVoter)
+        return 'voter';
+    if (!(0,_core_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_1__/* .isObserved */ .XJ)(host))
+        return 'unknown';
+    if (host.hasEtcdDatastore && !host.isUp('server'))
+        return 'stopped';
+    if (member === 'voter')
+        return host.unknownReadiness === null ? 'unhealthy' : 'unknown';
+    return host.hasEtcdDatastore ? 'unknown' : 'none';
 }
 
 
@@ -38966,6 +39877,41 @@ function isCredentialName(name) {
 }
 function isSecretName(name) {
     return isCredentialName(name) || ENDS_IN_KEY_OR_AUTH.test(name);
+}
+
+
+/***/ }),
+
+/***/ 84957:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   PC: () => (/* binding */ splitSentences),
+/* harmony export */   U9: () => (/* binding */ count),
+/* harmony export */   ZH: () => (/* binding */ capitalize),
+/* harmony export */   _T: () => (/* binding */ ENCLOSED),
+/* harmony export */   em: () => (/* binding */ sentence),
+/* harmony export */   qi: () => (/* binding */ firstSentence)
+/* harmony export */ });
+/* harmony import */ var _code_spans_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(50954);
+
+function count(number, noun) {
+    return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}
+function sentence(text) {
+    return /[.?!]$/.test(text) ? text : `${text}.`;
+}
+function capitalize(text) {
+    return text.replace(/^./, (letter) => letter.toUpperCase());
+}
+const ENCLOSED = String.raw `${_code_spans_js__WEBPACK_IMPORTED_MODULE_0__/* .CODE_SPAN */ .$p}|"[^"]*"|\([^()]*\)`;
+const SENTENCE_END = new RegExp(String.raw `${ENCLOSED}|\b(?:e\.g|i\.e)\.|(?<mark>[.?!])\s+`, 'g');
+function splitSentences(text) {
+    const ends = [...text.matchAll(SENTENCE_END)].filter(({ groups }) => groups?.mark).map(({ index }) => index + 1);
+    return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
+}
+function firstSentence(text) {
+    return sentence(splitSentences(text)[0] ?? text);
 }
 
 
@@ -47143,7 +48089,7 @@ class Eviction {
         const fixes = [...new Set(delays.flatMap(({ fix }) => fix || [])), ...edits];
         if (delays.some(({ isAnnounced }) => isAnnounced))
             return [(0,advice/* adviseToWait */.HZ)(), ...fixes];
-        return blocked.length === 0 ? fixes : [...fixes, (0,advice/* offerBudgetOverride */.mo)()];
+        return blocked.length === 0 ? fixes : [...fixes, (0,advice/* offerOverride */.jX)('disruption-budgets')];
     }
     explainDelays(pods, isNodeReady, now) {
         const rank = (pod) => {
@@ -47160,10 +48106,10 @@ class Eviction {
     }
     #explainRefusal(pod) {
         const refusal = this.#refused.get(pod.uid);
-        if (refusal?.check === 'bare-pods')
-            return { pod, cause: `would be lost: it ${refusal.why}`, fix: (0,advice/* adviseOnBarePods */.A$)() };
-        if (refusal)
-            return { pod, cause: `would lose its files: it ${refusal.why}`, fix: (0,advice/* adviseOnFiles */.ri)(pod.node) };
+        if (refusal) {
+            const [loss, fix] = refusal.check === 'bare-pods' ? ['be lost', (0,advice/* adviseOnBarePods */.A$)()] : ['lose its files', (0,advice/* adviseOnFiles */.ri)(pod.node)];
+            return { pod, cause: `would ${loss}: it ${refusal.why}`, fix: `${fix} ${(0,advice/* offerOverride */.jX)(refusal.check)}` };
+        }
         const error = this.#errors.get(pod.uid)?.why;
         if (error === undefined)
             return { pod, cause: 'not evicted yet', fix: '' };
@@ -47662,7 +48608,7 @@ class NodeDrain {
         const { drainTimeoutSeconds } = this.#options;
         const names = (0,pods_workloads/* listObjects */.L)(pods.map(pods_workloads/* keyOf */.TN));
         if (this.#since(this.#startedAt) >= drainTimeoutSeconds) {
-            return (0,step_result/* failed */.g)(`Kubernetes Jobs were still running on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${names}. ${(0,advice/* adviseOnJobs */.AJ)()}`);
+            return (0,step_result/* failed */.g)(`Kubernetes Jobs were still running on ${this.#node} after ${(0,poll/* formatMinutes */.dp)(drainTimeoutSeconds)}: ${names}. ${(0,advice/* adviseOnJobs */.AJ)()} ${(0,advice/* offerOverride */.jX)('jobs')}`);
         }
         this.#report(`Waiting for Kubernetes Jobs to finish on ${this.#node}: ${names}.`, drainTimeoutSeconds);
         return { pauseSeconds: RUNNER_POLL_SECONDS };
@@ -47818,7 +48764,7 @@ function parseNodeRow(row, passwordHashes) {
         criticalFlags: parseServerArgs(text(NODE_ARGS)),
         acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
         ready,
-        notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),
+        readinessSince: text(condition('Ready', 'lastTransitionTime')) ?? undefined,
         unschedulable: text('.spec.unschedulable') === 'true',
         cordonedBy: text((0,table/* annotationField */.MX)(CORDON)),
         isVoter: isVoter === null ? null : isVoter === 'True',
@@ -50648,7 +51594,7 @@ function failForWorkloads(result, { facts, notes }) {
         return { ...result, reason: `${result.reason} To continue regardless, ${goOn}.` };
     const found = facts.state.intent.maintenance && (0,bad_release/* findBadRelease */.Kv)(facts, { releases: null, shortfalls });
     if (found)
-        notes.push({ code: 'bad-release', message: found.wayBack, hosts: found.hosts });
+        notes.push({ code: 'bad-release', message: found.fix, hosts: found.hosts });
     const advice = `${DESCRIBE_POD} The cause may be unrelated to this run. To continue regardless, ${goOn}.`;
     return { ...result, reason: `${result.reason} ${advice}` };
 }
@@ -51852,7 +52798,7 @@ function planPurge(name, facts, status, evidence) {
     const refusal = findRefusal(name, facts, status);
     if (refusal !== null)
         return { ...empty, refusals: [refusal] };
-    const keys = evidence.keys.get(name);
+    const keys = evidence.keys?.get(name);
     if (keys?.kind !== 'known') {
         const why = keys?.why ?? 'it was not asked';
         const message = `The files on ${name} could not be listed: ${why}. Fix that, then run this again.`;
@@ -53663,17 +54609,27 @@ var plan_inputs = __webpack_require__(52394);
 var possible_restarts = __webpack_require__(81042);
 // EXTERNAL MODULE: ./lib/core/preflight/forecast.js
 var forecast = __webpack_require__(43974);
+// EXTERNAL MODULE: ./lib/core/status/find-faults.js + 9 modules
+var find_faults = __webpack_require__(3885);
 // EXTERNAL MODULE: ./lib/engine/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(51549);
 // EXTERNAL MODULE: ./lib/engine/reconcile/lost-hosts/replacements.js
 var replacements = __webpack_require__(41397);
-// EXTERNAL MODULE: ./lib/engine/reconcile/observe/damage.js
-var damage = __webpack_require__(47869);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/exit-lines.js
 var exit_lines = __webpack_require__(85330);
+// EXTERNAL MODULE: ./lib/engine/reconcile/observe/leaderless.js
+var leaderless = __webpack_require__(99500);
 // EXTERNAL MODULE: ./lib/engine/reconcile/preflight/forecast.js
 var preflight_forecast = __webpack_require__(96176);
+// EXTERNAL MODULE: ./lib/engine/reconcile/status/read-status.js + 3 modules
+var read_status = __webpack_require__(43248);
+// EXTERNAL MODULE: ./lib/engine/reconcile/status/shared-queries.js
+var shared_queries = __webpack_require__(65578);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/drift/check-drift.js
+
+
+
+
 
 
 
@@ -53712,28 +54668,40 @@ async function checkDrift(first, history, clients) {
     const notes = [...(0,drift/* buildDriftNotes */.jq)(factsAtHead, intent.head, editedHosts), ...plan.notes];
     plan = { ...plan, notes, unconfirmed: (0,plan_plan/* findUnconfirmedHosts */.tQ)(factsAtHead) };
     if (clients === undefined)
-        return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan) };
-    const badRelease = (0,bad_release/* badReleaseNotes */.qL)(factsAtHead, await (0,damage/* readDamage */.S)(factsAtHead, clients));
-    if (badRelease.length > 0)
-        plan = { ...plan, notes: [...badRelease, ...plan.notes.filter(({ code }) => code !== 'maintenance-pending')] };
+        return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, { ...plan, notes: (0,find_faults/* withFaults */.i)(plan, factsAtHead, UNREAD) }) };
+    const shared = (0,shared_queries/* withSharedQueries */.EF)(clients, facts);
+    const evidence = await readEvidence(factsAtHead, shared);
     const isWaiting = (0,after_apply/* isUpgradeDue */.nc)(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
     const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
-    let state = await (0,preflight_forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, clients);
+    let state = await (0,preflight_forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, shared);
     if (state.observed.forecast !== undefined)
         clients.onObserved?.(state);
     let next = apply && (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
-    const failures = apply && next && badRelease.length === 0 ? await checkWaitingWork(apply, next, clients) : [];
+    const isReleaseBad = (0,bad_release/* badReleaseNotes */.qL)(factsAtHead, evidence.damage ?? null).length > 0;
+    const failures = apply && next && !isReleaseBad ? await checkWaitingWork(apply, next, clients) : [];
     if (apply !== null && failures.length > 0) {
         const { failedChecks = [], isSwapping = false } = state.observed.forecast ?? {};
         const forecast = { failedChecks: [...failures, ...failedChecks], isSwapping };
         state = { ...state, observed: { ...state.observed, forecast } };
         next = (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
     }
-    plan = { ...plan, notes: (0,drift/* withBlockedRestarts */.lR)(new state_facts/* Facts */.A(state), plan.notes) };
+    const latest = { ...factsAtHead.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
+    plan = { ...plan, notes: (0,find_faults/* withFaults */.i)(plan, new state_facts/* Facts */.A(edit === null ? latest : (0,plan_next_apply/* asPlainApply */.nH)(latest)), evidence) };
     const situation = next?.situation ?? null;
     if (situation !== null)
         plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };
     return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, plan), mayRestart: (0,possible_restarts/* listPossibleRestarts */.O)(state, next?.simulated) };
+}
+const UNREAD = { datastores: new Map(), lock: (0,known/* unknown */.L5)('it was not read'), workloads: null, now: 0 };
+async function readEvidence(facts, clients) {
+    if (!facts.members.isApiUp)
+        return UNREAD;
+    const servers = facts.hosts.filter((host) => host.isUp('server'));
+    const [common, ...datastores] = await Promise.all([
+        (0,read_status/* readClusterEvidence */.M)(facts, clients),
+        ...servers.map(async ({ name, host }) => [name, await (0,leaderless/* probeAfterElection */.qT)(host, clients)]),
+    ]);
+    return { ...common, datastores: new Map(datastores) };
 }
 async function checkWaitingWork(apply, next, clients) {
     const facts = (0,assess/* factsOf */.xS)(apply);
@@ -54081,8 +55049,6 @@ async function planObserved(assessment, clients) {
 
 // EXTERNAL MODULE: ./lib/core/plan/inputs/former-hosts.js
 var former_hosts = __webpack_require__(182);
-// EXTERNAL MODULE: ./lib/engine/reconcile/status/read-status.js + 13 modules
-var read_status = __webpack_require__(98821);
 ;// CONCATENATED MODULE: ./lib/engine/reconcile/purge-keys.js
 
 
@@ -54325,8 +55291,6 @@ var recover = __webpack_require__(25013);
 var report_document = __webpack_require__(28075);
 // EXTERNAL MODULE: ./lib/core/report/formats/terminal.js + 1 modules
 var terminal = __webpack_require__(7056);
-// EXTERNAL MODULE: ./lib/engine/reconcile/observe/leaderless.js
-var leaderless = __webpack_require__(99500);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/access.js
 var recovery_access = __webpack_require__(48001);
 // EXTERNAL MODULE: ./lib/core/plan/recovery/reset-checks.js + 2 modules
@@ -54465,7 +55429,7 @@ async function recover_recover(context) {
             else
                 io.progress(report, { waitsFor, waitLimit });
         };
-        const clients = (0,leaderless/* skipLeaderless */.q)(access.clients(showWait));
+        const clients = (0,leaderless/* skipLeaderless */.qn)(access.clients(showWait));
         const observe = async (input, options) => assessRecovery(await access.assess(input, clients), options, clients);
         let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
         const { request } = assessment;
@@ -55925,7 +56889,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
 /* harmony import */ var _core_messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(32789);
-/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98821);
+/* harmony import */ var _engine_reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43248);
 /* harmony import */ var _execution_clients_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95303);
 /* harmony import */ var _invocation_context_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78856);
 
@@ -56899,8 +57863,9 @@ async function withMembershipLogs(contacted, { hosts, servers }, clients) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: () => (/* binding */ assessWithDatastores),
-/* harmony export */   q: () => (/* binding */ skipLeaderless)
+/* harmony export */   PP: () => (/* binding */ assessWithDatastores),
+/* harmony export */   qT: () => (/* binding */ probeAfterElection),
+/* harmony export */   qn: () => (/* binding */ skipLeaderless)
 /* harmony export */ });
 /* harmony import */ var _core_state_observed_known_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19209);
 /* harmony import */ var _core_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43786);
@@ -58214,12 +59179,13 @@ function startCandidateChecks(facts, clients) {
 
 /***/ }),
 
-/***/ 98821:
+/***/ 43248:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  M: () => (/* binding */ readClusterEvidence),
   L: () => (/* binding */ readHealth)
 });
 
@@ -58233,819 +59199,36 @@ var scope = __webpack_require__(38500);
 var state_facts = __webpack_require__(82032);
 // EXTERNAL MODULE: ./lib/core/state/observed/known.js
 var known = __webpack_require__(19209);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/no-login.js
-var no_login = __webpack_require__(36941);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/orphaned-guards.js
-var orphaned_guards = __webpack_require__(93377);
-// EXTERNAL MODULE: ./lib/core/diagnosis/situation.js
-var diagnosis_situation = __webpack_require__(53017);
 // EXTERNAL MODULE: ./lib/core/operations/remedy.js
 var operations_remedy = __webpack_require__(63412);
 // EXTERNAL MODULE: ./lib/core/plan/rules/fix-order.js
 var fix_order = __webpack_require__(95609);
 // EXTERNAL MODULE: ./lib/core/status/candidates.js
 var status_candidates = __webpack_require__(83474);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/blocked-restarts.js
-var blocked_restarts = __webpack_require__(80189);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/own-pod.js
-var own_pod = __webpack_require__(24810);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/settings.js
-var settings = __webpack_require__(69695);
-// EXTERNAL MODULE: ./lib/core/diagnosis/cluster/versions.js
-var cluster_versions = __webpack_require__(53411);
-// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
-var finding = __webpack_require__(38668);
-// EXTERNAL MODULE: ./lib/core/diagnosis/views/status.js
-var views_status = __webpack_require__(63080);
-// EXTERNAL MODULE: ./lib/core/messages/option-names.js
-var option_names = __webpack_require__(38758);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/bad-release.js
-var bad_release = __webpack_require__(40488);
-// EXTERNAL MODULE: ./lib/core/plan/restart/maintenance/unfinished.js
-var unfinished = __webpack_require__(63518);
-// EXTERNAL MODULE: ./lib/core/state/role-controller.js
-var role_controller = __webpack_require__(3086);
-// EXTERNAL MODULE: ./lib/core/text/lists.js
-var lists = __webpack_require__(35498);
-// EXTERNAL MODULE: ./lib/core/diagnosis/advice/host-commands.js
-var host_commands = __webpack_require__(95485);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/advice.js + 1 modules
-var advice = __webpack_require__(87315);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/former-servers.js
-var former_servers = __webpack_require__(90553);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/lost-quorum.js
-var lost_quorum = __webpack_require__(66729);
-// EXTERNAL MODULE: ./lib/core/diagnosis/outage/sqlite-backup.js
-var sqlite_backup = __webpack_require__(88896);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/notes.js
-var notes = __webpack_require__(13738);
-// EXTERNAL MODULE: ./lib/core/plan/recovery/unfinished.js + 1 modules
-var recovery_unfinished = __webpack_require__(99717);
-// EXTERNAL MODULE: ./lib/core/plan/rules/blockers.js + 3 modules
-var rules_blockers = __webpack_require__(80596);
-// EXTERNAL MODULE: ./lib/core/state/etcd/regaining-quorum.js
-var regaining_quorum = __webpack_require__(68498);
-// EXTERNAL MODULE: ./lib/core/state/etcd/voters.js
-var etcd_voters = __webpack_require__(14717);
 // EXTERNAL MODULE: ./lib/core/status/fault.js
 var fault = __webpack_require__(50418);
-// EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
-var operations_advice = __webpack_require__(85881);
-// EXTERNAL MODULE: ./lib/core/state/etcd/members.js + 3 modules
-var etcd_members = __webpack_require__(57735);
-// EXTERNAL MODULE: ./lib/core/state/etcd/server-faults.js
-var server_faults = __webpack_require__(35603);
-// EXTERNAL MODULE: ./lib/core/state/etcd/unfinished-migration.js
-var unfinished_migration = __webpack_require__(97774);
-// EXTERNAL MODULE: ./lib/core/state/observed/status-evidence.js
-var status_evidence = __webpack_require__(43786);
-;// CONCATENATED MODULE: ./lib/core/status/quorum.js
-
-
-
-
-
-
-
-
-
-
-function hasQuorum(facts, evidence) {
-    const { members, state } = facts;
-    if (facts.hosts.some(({ name }) => (0,unfinished_migration/* hasUnfinishedMigration */.Q)(state.observed, name)))
-        return null;
-    const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
-    if (responses.some(({ ready }) => (0,known/* valueOr */.dd)(ready, false)))
-        return true;
-    const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
-    if (!members.isApiUp && hasConflict)
-        return null;
-    if (evidence.routeToApi !== undefined && (0,known/* valueOr */.dd)(evidence.routeToApi, null) !== null)
-        return null;
-    const { expected, possible } = (0,etcd_voters/* estimateMembership */.B7)(facts);
-    const possibleVoters = possible.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
-    const seesLeader = ({ name }) => (0,status_evidence/* isInQuorum */.pH)(evidence.datastores.get(name));
-    if (possibleVoters.some(seesLeader))
-        return true;
-    if (possibleVoters.some((host) => seesLeader(host) === false))
-        return false;
-    const mayVote = possibleVoters.filter((host) => !(0,etcd_voters/* isObserved */.XJ)(host) || (host.isUp('server') && (0,server_faults/* findServerFault */.tZ)(host, evidence) !== 'damaged'));
-    return expected.length > 0 && mayVote.length < (0,etcd_members/* quorumOf */.N)(expected.length) ? false : null;
-}
-function explainLostQuorum(facts, evidence) {
-    const { certain, expected } = (0,etcd_voters/* estimateMembership */.B7)(facts);
-    const running = certain.filter((host) => host.isUp('server') && (0,server_faults/* findServerFault */.tZ)(host, evidence) === null).length;
-    const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
-    const cause = `${verdict}: it needs ${(0,etcd_members/* quorumOf */.N)(expected.length)} of ${expected.length} servers, ` +
-        `and ${running} ${running === 1 ? 'is' : 'are'} known to run with a datastore.`;
-    return (0,fault/* errorFromAdvice */.tE)('no-majority', (0,lists/* namesOf */.eZ)(expected), (0,operations_advice/* withCause */.wD)(cause, (0,advice/* adviseOutage */.w)(facts, evidence)));
-}
-
-;// CONCATENATED MODULE: ./lib/core/status/availability.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function checkAvailability(facts, readings, evidence) {
-    const recoveryErrors = listRecoveryErrors(facts);
-    if (recoveryErrors.length > 0)
-        return recoveryErrors;
-    const knownCauses = (0,views_status/* diagnoseCluster */.lw)(facts, 'outage');
-    if (knownCauses.length > 0)
-        return knownCauses;
-    const refusals = (0,rules_blockers/* blockersBesidesOutage */.A8)(facts);
-    const ordinaryRefusals = refusals.filter(({ situation }) => !situation);
-    const blockers = [...(0,notes/* supersededNotes */.G)(facts), ...ordinaryRefusals].map(fault/* errorFromNotice */.rn);
-    if (refusals.some(({ situation }) => situation === 'slow-api'))
-        return blockers;
-    const isAvailable = readings.quorum === true && facts.members.isApiUp;
-    if (isAvailable)
-        return blockers.filter(({ code }) => code !== 'two-identities');
-    if (blockersExplainOutage(facts, readings, blockers))
-        return blockers;
-    const missingServers = explainMissingServers(facts, evidence);
-    if (missingServers !== null)
-        return [missingServers];
-    return explainFailingServers(facts, readings, evidence, blockers);
-}
-function listRecoveryErrors(facts) {
-    const [marker] = facts.members.recoveries.pending;
-    if (marker !== undefined)
-        return [(0,fault/* errorFromAdvice */.tE)('recovery-pending', [marker.host], (0,recovery_unfinished/* adviseUnfinishedRecovery */.fe)(facts, marker))];
-    return (0,recovery_unfinished/* checkRecoveries */.O4)(facts).map(fault/* errorFromNotice */.rn);
-}
-function blockersExplainOutage(facts, { quorum }, blockers) {
-    const hasUnsupportedServer = blockers.some(({ code }) => code === 'unsupported-server');
-    if (hasUnsupportedServer && (0,regaining_quorum/* votersToStart */.JE)(facts).length === 0)
-        return true;
-    return blockers.length > 0 && quorum !== false;
-}
-function explainMissingServers(facts, evidence) {
-    const listServers = (0,former_servers/* adviseListingServers */.Vk)(facts);
-    const unlistedApi = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
-    const hasHungServer = facts.hosts.some((host) => host.desiredRole === 'server' && host.current?.engine?.state === 'hung');
-    if (unlistedApi !== null && hasHungServer)
-        return null;
-    if (unlistedApi !== null)
-        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers ?? unlistedApi);
-    const guarded = (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts);
-    if (guarded.length > 0)
-        return (0,fault/* errorFromAdvice */.tE)('no-majority', (0,lists/* namesOf */.eZ)(guarded), (0,advice/* adviseOutage */.w)(facts, evidence));
-    const former = (0,former_servers/* listFormerServers */.E7)(facts);
-    if (former.length > 0)
-        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', (0,lists/* namesOf */.eZ)(former), (0,advice/* adviseOutage */.w)(facts, evidence));
-    return listServers === null ? null : (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers);
-}
-function explainFailingServers(facts, { quorum, datastore }, evidence, blockers) {
-    const hasInstalledServer = (0,etcd_voters/* estimateMembership */.B7)(facts).expected.some((host) => (0,etcd_voters/* isObserved */.XJ)(host) && host.isProvisioned);
-    const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
-    if (!hasInstalledServer && !hasSupersededDatastore)
-        return blockers;
-    if (quorum !== true && datastore !== 'sqlite')
-        return [...blockers, explainLostQuorum(facts, evidence)];
-    const ownHosts = datastore === 'sqlite' ? (0,etcd_voters/* findSqliteServers */.cs)(facts) : facts.hosts.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
-    const running = ownHosts.filter((host) => host.isUp('server'));
-    if (running.length === 0)
-        return blockers;
-    const although = quorum ? ', although etcd has a leader' : '';
-    const hints = quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(facts, running) + (0,sqlite_backup/* suggestDamagedSqlite */.Ut)(running);
-    const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
-    return [(0,fault/* error */.z3)('api-unavailable', (0,lists/* namesOf */.eZ)(running), message, ...running.map(host_commands/* readLog */.x6))];
-}
-
-// EXTERNAL MODULE: ./lib/core/diagnosis/advice/disruption-warnings.js
-var disruption_warnings = __webpack_require__(13583);
-;// CONCATENATED MODULE: ./lib/core/status/datastore-problems.js
-
-
-
-
-
-
-
-
-const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
-const QUOTA_WARNING_RATIO = 0.8;
-function checkDatabase(facts, { alarms, databaseBytes, quotaBytes }) {
-    if (alarms?.length) {
-        return alarms.map((alarm) => {
-            const advice = alarm === 'NOSPACE' ? adviseOnNoSpace(facts) : adviseOnCorruption();
-            return (0,fault/* errorFromAdvice */.tE)('etcd-alarm', [], (0,disruption_warnings/* addDisruptionWarnings */.m)(facts, advice));
-        });
-    }
-    const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
-    if (ratio < QUOTA_WARNING_RATIO)
-        return [];
-    const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. ` +
-        "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
-    return [(0,fault/* warning */.$e)('database-size', [], message, { kind: 'maintenance', mode: 'restart' })];
-}
-function adviseOnNoSpace(facts) {
-    const servers = (0,etcd_voters/* estimateMembership */.B7)(facts).certain.filter((host) => host.isUp('server'));
-    const restarts = servers.map((host) => (0,host_commands/* restartService */.PE)(host, 'server'));
-    const text = 'etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. ' +
-        "If the alarm returns, raise quota-backend-bytes in the servers' etcd-arg. " +
-        `Restart one server at a time, and wait until it is back before the next: ${(0,operations_remedy/* quoteCommands */.PH)(...restarts)}.`;
-    return (0,operations_advice/* adviseInWords */.Xs)(text, ...restarts);
-}
-function adviseOnCorruption() {
-    return (0,operations_advice/* adviseInWords */.Xs)('etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl ' +
-        'alarm list". Bring back any other server that is down, or the API may stop. Stop k3s on the corrupt ' +
-        `member, which ends its jobs. Then run "etcdctl alarm disarm" and ${(0,option_names/* commandFor */.Fw)('rejoin', 'HOST')}.`);
-}
-function checkServers({ hosts }, { datastores }) {
-    return hosts.flatMap((host) => {
-        const probe = datastores.get(host.name);
-        if (probe === undefined || !(0,etcd_voters/* isObserved */.XJ)(host) || host.isOnSqlite)
-            return [];
-        return [...checkMemberHealth(host, probe), ...checkSnapshotDirectory(host, probe)];
-    });
-}
-function checkMemberHealth(host, probe) {
-    if (!host.isHealthyVoter)
-        return [];
-    const unread = [probe.metrics, probe.health].find((each) => each.kind === 'unknown');
-    if (unread !== undefined) {
-        const message = `etcd's metrics listener on ${host.name} could not be read: ${unread.why}. ` +
-            'Include http://127.0.0.1:2381 in listen-metrics-urls in its etcd-arg.';
-        return [(0,fault/* error */.z3)('unknown-state', [host.name], message)];
-    }
-    if ((0,known/* valueOr */.dd)(probe.health, null) !== 'unhealthy')
-        return [];
-    const message = `etcd fails its health check on ${host.name}. Fix the error in the log:`;
-    return [(0,fault/* error */.z3)('etcd-alarm', [host.name], message, (0,host_commands/* readLog */.x6)(host))];
-}
-function checkSnapshotDirectory(host, { missingSnapshotDir, snapshots }) {
-    const { name } = host;
-    if (missingSnapshotDir !== undefined && host.isUp('server')) {
-        const message = `${name} cannot save snapshots: its etcd-snapshot-dir ${missingSnapshotDir} does not exist, ` +
-            'and k3s does not create it. Mount it, or run:';
-        return [(0,fault/* warning */.$e)('snapshot-directory', [name], message, (0,host_commands/* createDirectory */.c1)(host, missingSnapshotDir))];
-    }
-    if (snapshots.kind !== 'unknown')
-        return [];
-    if (host.runningRole === 'agent' || !host.isProvisioned || host.current?.takenDown)
-        return [];
-    const cause = `The snapshots on ${name} could not be listed: ${snapshots.why}.`;
-    return [(0,fault/* error */.z3)('unknown-state', [name], `${cause} Fix that, or correct its etcd-snapshot-dir.`)];
-}
-function checkSnapshotAge(facts, { snapshot }, evidence) {
-    const server = facts.hosts.find((host) => host.isHealthyVoter);
-    const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
-    const areAllListed = (0,etcd_voters/* estimateMembership */.B7)(facts).expected.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
-    if (server === undefined || isRecent || !areAllListed)
-        return [];
-    const message = 'No etcd snapshot of the last day was found. Check etcd-snapshot-schedule-cron, and save one now:';
-    const apiPort = facts.state.desired.cluster.settings?.apiPort;
-    return [(0,fault/* warning */.$e)('no-recent-snapshot', [], message, (0,host_commands/* saveSnapshot */.Os)(server, apiPort))];
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/fleet.js
-var fleet = __webpack_require__(50264);
-// EXTERNAL MODULE: ./lib/core/state/observed/clocks.js
-var clocks = __webpack_require__(47935);
-;// CONCATENATED MODULE: ./lib/core/status/readings.js
-
-
-
-
-
-
-
-function readClusterValues(facts, evidence, enabled) {
-    const { members } = facts;
-    const { datastore, expected } = (0,etcd_voters/* estimateMembership */.B7)(facts);
-    const servers = expected.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
-    const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
-    const quorum = hasQuorum(facts, evidence);
-    const hasTrustedList = members.voters.length > 0 && members.untrustedReason === null;
-    const voters = hasTrustedList ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
-    const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
-    const quotas = servers.flatMap(({ name }) => (0,status_evidence/* metricsOf */.Ps)(evidence, name)?.quotaBytes ?? []);
-    return {
-        enabled,
-        datastore,
-        quorum,
-        voters,
-        faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : computeFaultTolerance(voters, servers),
-        databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
-        quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
-        alarms: readAlarms(probes, datastore),
-        snapshot: readNewestSnapshot(servers, evidence),
-        lastApplied: readLastApplied(facts),
-        lock: readLock(facts, evidence),
-    };
-}
-function computeFaultTolerance(voters, servers) {
-    if (voters === null || servers.some((host) => host.unknownReadiness !== null))
-        return null;
-    return Math.max(0, voters.healthy - (0,etcd_members/* quorumOf */.N)(voters.total));
-}
-function readAlarms(probes, datastore) {
-    const health = probes.map((probe) => (0,known/* valueOr */.dd)(probe.health, null));
-    const alarms = ['CORRUPT', 'NOSPACE'].filter((alarm) => health.includes(alarm));
-    const isKnown = alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite';
-    return isKnown ? alarms : null;
-}
-function readNewestSnapshot(servers, evidence) {
-    const newest = (0,status_evidence/* newestSnapshot */.pZ)(evidence, servers);
-    if (newest === null) {
-        const areAllListed = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
-        return { state: areAllListed && servers.length > 0 ? 'none' : 'unknown' };
-    }
-    const { host, path, createdAt } = newest;
-    const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
-    return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
-}
-function readLastApplied({ members, state }) {
-    const { record, isRecordKnown } = members;
-    const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
-    if (record !== null)
-        return { state: 'found', commit: record.commit, repository: record.repository, relation };
-    return { state: isRecordKnown ? 'none' : 'unknown' };
-}
-function readLock(facts, { lock, now }) {
-    if (lock.kind === 'unknown')
-        return { state: 'unknown' };
-    const { holder, isSwap, expiresAt } = lock.value;
-    if (holder === null)
-        return { state: 'free' };
-    const earliestNow = now - Math.max(0, (0,clocks/* compareClocks */.P)(facts).runnerError);
-    return { state: expiresAt < earliestNow && !isSwap ? 'expired' : 'held', holder };
-}
-function readHostStatus(facts, evidence, host) {
-    const { name, node, runningRole } = host;
-    const service = findRelevantService(host);
-    return {
-        name,
-        node: host.host.nodeName,
-        declaredRole: host.host.role,
-        runningRole,
-        service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
-        ready: readReadiness(facts, host, service),
-        cordoned: node?.unschedulable ?? null,
-        ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
-        etcd: readEtcdState(facts, evidence, host),
-        k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
-        guards: readGuards(facts, host, service),
-    };
-}
-function findRelevantService(host) {
-    const declaredRole = host.host.role;
-    const installedRole = [declaredRole, ...fleet/* ROLES */.gg].find((role) => host.service(role)?.state !== 'absent');
-    return host.service(host.runningRole ?? installedRole ?? declaredRole);
-}
-function readReadiness({ members }, host, service) {
-    const isStopped = service !== null && host.runningRole === null;
-    if (isStopped)
-        return false;
-    if (host.node !== null)
-        return host.node.ready;
-    const isKnownToLackNode = members.nodes !== null && host.host.nodeName !== null;
-    return isKnownToLackNode ? false : null;
-}
-function readGuards(facts, host, service) {
-    if (service === null)
-        return 'unknown';
-    const hasFiles = host.hasRoleFile && !host.current?.roleVolume?.hasStrandedFiles && !lacksJoinUrl(facts, host);
-    if (service.guarded && hasFiles)
-        return 'active';
-    return host.current?.hasGuards ? 'inactive' : 'none';
-}
-function lacksJoinUrl(facts, host) {
-    const hasPeers = facts.members.all.length > 1 || (0,etcd_voters/* estimateMembership */.B7)(facts).expected.some((other) => other !== host);
-    return hasPeers && host.current?.roleFile === 'server' && host.current.joinUrl === '';
-}
-function readEtcdState(facts, evidence, host) {
-    const { member, current } = host;
-    const metrics = (0,status_evidence/* metricsOf */.Ps)(evidence, host.name);
-    if ((0,etcd_voters/* isForeign */.jq)(facts, host))
-        return 'foreign';
-    if (current !== null && (0,known/* valueOr */.dd)(current.tombstone, false))
-        return 'removed';
-    if (metrics?.hasLeader === false)
-        return 'no-leader';
-    if (member !== 'voter' && member !== 'unknown')
-        return member;
-    if (metrics?.isLeader)
-        return 'leader';
-    if (host.isHealthyVoter)
-        return 'voter';
-    if (!(0,etcd_voters/* isObserved */.XJ)(host))
-        return 'unknown';
-    if (host.hasEtcdDatastore && !host.isUp('server'))
-        return 'stopped';
-    if (member === 'voter')
-        return host.unknownReadiness === null ? 'unhealthy' : 'unknown';
-    return host.hasEtcdDatastore ? 'unknown' : 'none';
-}
-
-;// CONCATENATED MODULE: ./lib/core/status/cluster-problems.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-function findClusterProblems(facts, readings, evidence) {
-    const problems = [
-        ...checkAvailability(facts, readings, evidence),
-        ...checkLock(facts, readings, evidence),
-        ...checkDatabase(facts, readings),
-        ...checkServers(facts, evidence),
-        ...checkOwnPod(facts, evidence),
-        ...checkGeneralConditions(facts),
-        ...checkSnapshotAge(facts, readings, evidence),
-        ...checkPlaybook(facts),
-        ...checkApplyRecord(facts, readings),
-        ...checkAdoption(facts, readings),
-        ...checkUnfinishedMaintenance(facts, evidence),
-        ...checkVersions(facts, evidence),
-        ...checkSettings(facts),
-    ];
-    const blocked = readings.enabled ? (0,blocked_restarts/* findBlockedRestarts */.oM)(facts, problems) : [];
-    const warnings = blocked.map((found) => (0,fault/* warning */.$e)('preflight', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text));
-    const reduce = (problem) => (0,blocked_restarts/* isHeldBack */.PT)(facts, problem, blocked) ? { ...problem, advice: (0,blocked_restarts/* withoutRestart */.we)(problem.advice) } : problem;
-    return [...warnings, ...problems.map(reduce)];
-}
-function checkLock({ members }, readings, { lock, now }) {
-    if (lock.kind === 'unknown' && members.isApiUp) {
-        const message = `The cluster lock could not be read: ${lock.why}. ` +
-            'Check that "kubectl get leases --namespace=kube-system" works on a server.';
-        return [(0,fault/* error */.z3)('unknown-state', [], message)];
-    }
-    if (readings.lock.state !== 'held')
-        return [];
-    if (lock.kind === 'known' && lock.value.isSwap) {
-        if (lock.value.expiresAt >= now)
-            return [(0,fault/* warning */.$e)('locked', [], (0,role_controller/* describeSwap */.X4)(false), { kind: 'wait' })];
-        return [(0,fault/* error */.z3)('locked', [], (0,role_controller/* describeSwap */.X4)(true))];
-    }
-    const message = 'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
-    return [(0,fault/* warning */.$e)('locked', [], message, { kind: 'wait' }, operations_remedy/* STATUS */.XQ)];
-}
-function checkOwnPod(facts, { runsOn = [] }) {
-    return (0,own_pod/* findOwnPod */.V)(facts, runsOn).map((found) => (0,fault/* warning */.$e)('runs-on-node', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text));
-}
-function checkGeneralConditions(facts) {
-    return (0,views_status/* diagnoseCluster */.lw)(facts, 'always');
-}
-function checkPlaybook({ state }) {
-    const code = 'playbook-drops-guards';
-    const warnings = state.desired.cluster.warnings.filter((each) => each.code === code);
-    return warnings.map((each) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromInventory */.Xy)({ ...each, code })));
-}
-function checkApplyRecord({ members, state }, { lastApplied }) {
-    if (lastApplied.state !== 'unknown')
-        return [];
-    const [server] = members.apiServers;
-    if (server === undefined)
-        return [];
-    const record = state.observed.servers.get(server.name)?.record;
-    if (record?.kind !== 'unknown')
-        return [];
-    return [(0,fault/* error */.z3)('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
-}
-function checkAdoption(facts, { enabled, lastApplied }) {
-    if (lastApplied.state === 'unknown')
-        return [];
-    if (!enabled)
-        return checkFilesAfterTurningOff(facts);
-    const guardWarnings = checkInactiveGuards(facts);
-    const isAdoptionRecorded = lastApplied.state === 'found';
-    const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
-    const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
-    if (isAdoptionRecorded)
-        return [...checkRoleVolumes(facts), ...checkJoinUrls(facts), ...guardWarnings];
-    if (awaitsRollout)
-        return guardWarnings;
-    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)('No apply is on record.', 'To adopt the cluster, run:', operations_remedy/* APPLY */.pJ));
-    return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
-}
-function checkFilesAfterTurningOff({ hosts, isAdopted }) {
-    const affected = hosts.filter(({ current }) => current?.roleVolume !== undefined && current.managedFiles === 'own');
-    if (isAdopted || affected.length === 0)
-        return [];
-    const message = `fleet-role is turned off, but its files remain on ${(0,lists/* listOf */.c3)(affected)}. To remove them, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* APPLY */.pJ)} with ${(0,option_names/* optionValue */.TN)('base-ref', 'COMMIT')}, where COMMIT is the last one that enables fleet-role.`;
-    return [(0,fault/* warning */.$e)('pending-change', (0,lists/* namesOf */.eZ)(affected), message)];
-}
-function checkRoleVolumes({ hosts }) {
-    const affected = hosts.filter(({ current, isHealthyVoter, isOnSqlite, runningRole }) => {
-        if (current?.roleVolume === undefined || current.obstacle !== null)
-            return false;
-        const lacksIdentity = (isHealthyVoter || isOnSqlite) && current.clusterId === null;
-        return (current.roleVolume.hasStrandedFiles || (runningRole !== null && (current.roleFile === null || lacksIdentity)));
-    });
-    if (affected.length === 0)
-        return [];
-    const cause = `The volume that k3s reads on ${(0,lists/* listOf */.c3)(affected)} lacks some of fleet-role's files, as after an update of the collection.`;
-    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(cause, 'To restore them, run:', operations_remedy/* APPLY */.pJ));
-    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
-}
-function checkJoinUrls(facts) {
-    if (facts.members.recoveries.isUnfinished)
-        return [];
-    const affected = facts.hosts.filter((host) => lacksJoinUrl(facts, host) && facts.joinUrls.desiredFor(host) !== '');
-    if (affected.length === 0)
-        return [];
-    const advice = (0,finding/* findingToAdvice */.hr)((0,finding/* finding */.gk)(`The guards on ${(0,lists/* listOf */.c3)(affected)} have no join URL.`, 'To restore it, run:', operations_remedy/* APPLY */.pJ));
-    return [{ code: 'guards-not-in-force', severity: 'warning', hosts: (0,lists/* namesOf */.eZ)(affected), advice }];
-}
-function checkInactiveGuards(facts) {
-    return (0,views_status/* diagnoseCluster */.lw)(facts, 'adoption');
-}
-function checkUnfinishedMaintenance(facts, { damage = null }) {
-    const badRelease = (0,bad_release/* badReleaseNotes */.qL)(facts, damage);
-    if (badRelease.length > 0)
-        return badRelease.map(fault/* errorFromNotice */.rn);
-    return (0,unfinished/* maintenanceNotes */.PL)(facts).map((note) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromNotice */.rn)(note)));
-}
-function checkVersions(facts, { versions }) {
-    const differences = (0,cluster_versions/* findVersionDifferences */.U)(facts, versions);
-    return [
-        ...(0,cluster_versions/* findAgentsAhead */.$)(facts).map((found) => (0,fault/* errorFromAdvice */.tE)('version-skew', found.hosts, (0,finding/* findingToAdvice */.hr)(found))),
-        ...differences.map((found) => (0,fault/* warning */.$e)('version-differs', found.hosts, (0,finding/* findingToAdvice */.hr)(found).text)),
-    ];
-}
-function checkSettings(facts) {
-    return (0,settings/* findOutdatedSettings */.z)(facts).map((found) => (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('settings-outdated', found.hosts, (0,finding/* findingToAdvice */.hr)(found))));
-}
-
-// EXTERNAL MODULE: ./lib/core/cache/memoize.js
-var memoize = __webpack_require__(94834);
-// EXTERNAL MODULE: ./lib/core/operations/refusal.js
-var operations_refusal = __webpack_require__(35566);
-;// CONCATENATED MODULE: ./lib/core/status/host-problems.js
-
-
-
-
-
-
-
-
-const findAccessProblem = (0,views_status/* createHostProblemCheck */.e5)('access');
-const findLatentProblem = (0,views_status/* createHostProblemCheck */.e5)('leftover');
-const listOutageCauses = (0,memoize/* memoize */.B)((facts) => (0,views_status/* diagnoseCluster */.lw)(facts, 'outage'));
-function findHostProblem(facts, readings, host) {
-    if (isCoveredByClusterProblem(facts, readings, host))
-        return findAccessProblem(facts, host);
-    const problem = (0,views_status/* findRootCause */.v$)(facts, host);
-    if (problem === null)
-        return findLatentProblem(facts, host);
-    const runningRestart = (0,unfinished/* checkCommandDeadline */.wR)(facts).find(({ hosts }) => hosts.includes(host.name));
-    if (runningRestart === undefined)
-        return problem;
-    const advice = (0,operations_advice/* withCause */.wD)(`${host.name} is out of service.`, (0,operations_refusal/* noticeAsAdvice */.tg)(runningRestart));
-    return (0,fault/* errorFromAdvice */.tE)(runningRestart.code, runningRestart.hosts, advice);
-}
-function isCoveredByClusterProblem(facts, { quorum }, host) {
-    const { isSqlite, recoveries } = facts.members;
-    const awaitsQuorum = quorum !== true && !(isSqlite && (0,etcd_voters/* findSqliteServers */.cs)(facts).includes(host)) && (0,etcd_voters/* mayBeServer */.GC)(host);
-    const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
-    const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
-    const isRecoveryUnresolved = recoveries.isUnfinished || recoveries.unconfirmedFiles.length > 0;
-    return (awaitsQuorum ||
-        (0,former_servers/* listsNoServer */.Gz)(facts) ||
-        isPartialServer ||
-        isInDiagnosedOutage ||
-        isRecoveryUnresolved ||
-        hasDoubtfulName(facts, host) ||
-        host.isSuperseded);
-}
-function hasDoubtfulName({ nodeMapping, members }, { name }) {
-    if (members.misnamedServers.some((each) => each.name === name))
-        return true;
-    return [...nodeMapping.conflicts.values()].some(({ other }) => other === name);
-}
-
-// EXTERNAL MODULE: ./lib/core/state/pods/workloads.js
-var workloads = __webpack_require__(71623);
-;// CONCATENATED MODULE: ./lib/core/status/leftover-volumes.js
-
-
-function checkLeftoverVolumes({ hosts }, { volumes }) {
-    return hosts.flatMap(({ name, host, runningRole }) => {
-        const found = volumes.get(name);
-        if (found?.kind === 'unknown') {
-            const cause = `${name} could not be checked for volumes that a role change left behind: ${found.why}.`;
-            return (0,fault/* warning */.$e)('leftover-volumes', [name], `${cause} Fix that, then run this again.`);
-        }
-        return (found?.value ?? []).map(({ source, names, isDuplicate, command }) => {
-            const place = source.startsWith('/') ? source : `the Docker volume ${source}`;
-            const directories = (0,workloads/* listObjects */.L)(names.map((each) => `storage/${each}`));
-            const cause = `A role change on ${name} left data behind in ${place}: ${directories}.`;
-            const fix = isDuplicate
-                ? 'The node has other data there now. Copy what you still need. To set the old data aside, run:'
-                : 'Its pods need a restart once the data is restored. To restore the data, run:';
-            const action = { kind: 'move-volumes', host: name, role: runningRole ?? host.role, command };
-            return (0,fault/* warning */.$e)('leftover-volumes', [name], `${cause} ${fix}`, action);
-        });
-    });
-}
-
-// EXTERNAL MODULE: ./lib/core/fleet/diff/lost-hosts.js
-var lost_hosts = __webpack_require__(43628);
-// EXTERNAL MODULE: ./lib/core/fleet/variables.js
-var variables = __webpack_require__(71185);
-;// CONCATENATED MODULE: ./lib/core/status/lost-hosts/obsolete-entries.js
-
-
-
-
-
-function checkLostHostList(facts) {
-    const { cluster } = facts.state.desired;
-    if (!facts.isAdopted || facts.members.hasUnfinishedApply)
-        return [];
-    const names = [...new Set(cluster.lostHosts)];
-    const back = names.filter((name) => isBackInService(facts.host(name)));
-    const gone = names.filter((name) => hasLeftCluster(facts.host(name)));
-    const { file, line } = (0,lost_hosts/* lostHostsLocation */.vf)(cluster);
-    const variable = file === null ? variables/* LOST_HOSTS */.jA : `${variables/* LOST_HOSTS */.jA} (${file}:${line ?? 1})`;
-    const warnings = [];
-    if (back.length > 0) {
-        const fix = `Remove ${(0,lists/* listNames */.Zv)(back)} from ${variable}.`;
-        warnings.push(buildWarning(back, `${formatNamesWithVerb(back)} back in service.`, fix));
-    }
-    if (gone.length > 0) {
-        const fix = `Unless another cluster needs it, remove ${(0,lists/* listNames */.Zv)(gone)} from ${variable}.`;
-        warnings.push(buildWarning([], `${formatNamesWithVerb(gone)} no longer in ${cluster.name}.`, fix));
-    }
-    return warnings;
-}
-function isBackInService(host) {
-    return host !== undefined && !host.isDeclaredLost && host.isInService && host.runningRole === host.desiredRole;
-}
-function hasLeftCluster(host) {
-    if (host === undefined)
-        return true;
-    const isOnlyInEarlierCommit = host.entry.listedAt !== undefined;
-    return isOnlyInEarlierCommit && host.node === null && !host.isMember;
-}
-function buildWarning(hosts, cause, fix) {
-    return (0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('lost-host', hosts, (0,operations_advice/* withCause */.wD)(cause, (0,operations_advice/* advise */.TH)(fix))));
-}
-function formatNamesWithVerb(names) {
-    return `${(0,lists/* listNames */.Zv)(names)} ${names.length === 1 ? 'is' : 'are'}`;
-}
-
-;// CONCATENATED MODULE: ./lib/core/status/planned-fixes.js
-
-
-
-
-
-const findAnyProblem = (0,views_status/* createHostProblemCheck */.e5)('access', 'health', 'leftover');
-function withPlannedFix(problem, host, apply) {
-    const { name } = host;
-    const { cause, remedy } = problem.advice;
-    if (cause === undefined)
-        return problem;
-    const refusal = (0,plan_next_apply/* findRootRefusal */.Mm)(apply, [name]);
-    if (refusal === undefined || problem.severity !== 'error') {
-        if (advisesApply(remedy) || !isRepairedByApply(problem, host, apply))
-            return problem;
-        const fix = (0,operations_advice/* withFallback */.hv)((0,operations_advice/* advise */.TH)('To correct that, run:', operations_remedy/* APPLY */.pJ), ...remedy.actions);
-        return { ...problem, advice: (0,operations_advice/* withCause */.wD)(cause, fix) };
-    }
-    if ((0,operations_remedy/* isSameRemedy */.t$)(refusal.remedy, remedy) || refusal.code === 'maintenance-pending')
-        return problem;
-    if (isRefusalOfHost(refusal, name))
-        return { ...problem, advice: (0,operations_refusal/* noticeAsAdvice */.tg)(refusal) };
-    if (!mustWaitForRefusal(remedy, name, apply))
-        return problem;
-    return { ...problem, advice: (0,operations_advice/* withCause */.wD)(cause, (0,operations_refusal/* noticeAsAdvice */.tg)(refusal)), symptom: true };
-}
-function advisesApply({ actions }) {
-    return actions[0]?.kind === 'apply';
-}
-function isRepairedByApply({ code }, host, { steps, end }) {
-    const hostAfterApply = end.host(host.name);
-    return (0,plan_next_apply/* hasRepair */.GX)(host, steps) && hostAfterApply !== undefined && findAnyProblem(end, hostAfterApply)?.code !== code;
-}
-function isRefusalOfHost({ causedBy, hosts }, name) {
-    return causedBy === undefined && hosts[0] === name && hosts.length <= 2;
-}
-function mustWaitForRefusal(remedy, name, apply) {
-    if (advisesApply(remedy))
-        return true;
-    const [firstAction] = remedy.actions;
-    if (apply.isClusterBlocked && firstAction !== undefined && (0,operations_remedy/* isWritingCommand */.G2)(firstAction))
-        return true;
-    return apply.refusals.some(({ hosts, causedBy }) => hosts[0] === name && causedBy !== undefined);
-}
-function withEachFixOnce(problems) {
-    const statedRemedies = problems.filter(({ symptom }) => !symptom).map(({ advice }) => advice.remedy);
-    return problems.map((problem) => {
-        if (!problem.symptom)
-            return problem;
-        const { cause = '', remedy } = problem.advice;
-        if (statedRemedies.some((each) => (0,operations_remedy/* isSameRemedy */.t$)(each, remedy))) {
-            return { ...problem, advice: { cause, text: cause, remedy, shown: [] } };
-        }
-        statedRemedies.push(remedy);
-        const { symptom: _, ...standalone } = problem;
-        return standalone;
-    });
-}
-function withPlannedStarts(problem, { steps }) {
-    const { advice } = problem;
-    const started = steps.filter((step) => step.action === 'start-service' && step.restoresApi).map(({ host }) => host);
-    const { actions } = advice.remedy;
-    if (!actions.every((action) => action.kind === 'start' && started.includes(action.host)))
-        return problem;
-    return { ...problem, advice: { ...advice, shown: [operations_remedy/* APPLY */.pJ], remedy: { actions: [operations_remedy/* APPLY */.pJ], fallback: actions } } };
-}
-function findLeavingHostProblem({ members }, host, apply) {
-    const { name, isMember } = host;
-    const mayBeMember = isMember || (host.host.nodeName === null && !members.areAllMatched);
-    const isPlanned = apply.steps.some((step) => step.host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
-    if (!isPlanned && !mayBeMember)
-        return null;
-    const refusal = (0,plan_next_apply/* findRootRefusal */.Mm)(apply, [name]);
-    const fix = refusal === undefined ? (0,operations_advice/* advise */.TH)('To remove it, run:', operations_remedy/* APPLY */.pJ) : (0,operations_refusal/* noticeAsAdvice */.tg)(refusal);
-    const advice = (0,operations_advice/* withCause */.wD)(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
-    if (mayBeMember)
-        return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
-    return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };
-}
-
-// EXTERNAL MODULE: ./lib/core/diagnosis/lost-hosts/pods.js
-var lost_hosts_pods = __webpack_require__(44524);
-// EXTERNAL MODULE: ./lib/core/state/pods/dns.js
-var pods_dns = __webpack_require__(58889);
-// EXTERNAL MODULE: ./lib/core/state/pods/unschedulable.js
-var pods_unschedulable = __webpack_require__(58581);
-;// CONCATENATED MODULE: ./lib/core/status/pods.js
-
-
-
-
-
-
-function findWorkloadProblems(facts, workloads) {
-    const server = facts.host(facts.members.apiServers[0]?.name ?? '');
-    if (workloads === null || server === undefined)
-        return [];
-    const problems = [...checkDns(server, workloads)];
-    const unschedulable = (0,pods_unschedulable/* describeUnschedulable */.PE)(workloads);
-    if (unschedulable !== null)
-        problems.push((0,fault/* warning */.$e)('pods-stranded', [], unschedulable));
-    return problems;
-}
-function explainUnreadWorkloads(workloads) {
-    return [workloads?.pods, workloads?.nodes, workloads?.dns].find((each) => each?.kind === 'unknown')?.why ?? null;
-}
-function checkDns(server, { pods, nodes, dns }) {
-    if (pods.kind === 'unknown' || nodes.kind === 'unknown' || dns.kind === 'unknown')
-        return [];
-    if (dns.value === 'disabled' || (0,pods_dns/* readyDnsPods */.pt)(pods.value, nodes.value).length > 0)
-        return [];
-    if (dns.value === 'scaled-to-zero') {
-        const scaleUp = (0,host_commands/* kubectlOn */.Gs)('scale-dns', server, (0,pods_dns/* scaleDnsArguments */.E1)(1));
-        return [buildDnsError('its Deployment is scaled to 0. Scale it up:', scaleUp)];
-    }
-    const pod = pods.value.find(pods_dns/* isDnsPod */.Lu);
-    if (pod !== undefined && nodes.value.some(({ name, ready }) => name === pod.node && !ready)) {
-        const deletePod = (0,lost_hosts_pods/* deletePods */.AI)(server, ['-n', workloads/* SYSTEM_NAMESPACE */.eG, pod.name]);
-        return [buildDnsError(`its pod is on ${pod.node}, whose Node is not Ready. ${lost_hosts_pods/* EVICT_NOW */.F}`, deletePod)];
-    }
-    const cause = pod === undefined ? 'its Deployment has no pod' : (0,workloads/* describeUnready */.On)(pod);
-    const resource = pod === undefined ? 'deployment' : 'pod';
-    const showEvents = (0,host_commands/* kubectlOn */.Gs)('read-log', server, ['describe', resource, '-n', workloads/* SYSTEM_NAMESPACE */.eG, '-l', pods_dns/* DNS_SELECTOR */.OW]);
-    return [buildDnsError(`${cause}. Fix the error in its events:`, showEvents)];
-}
-function buildDnsError(causeAndFix, command) {
-    return (0,fault/* error */.z3)('dns-down', [], `Cluster DNS is down, so no job can resolve a name: ${causeAndFix}`, command);
-}
-
+// EXTERNAL MODULE: ./lib/core/status/find-faults.js + 9 modules
+var find_faults = __webpack_require__(3885);
+// EXTERNAL MODULE: ./lib/core/status/planned-fixes.js
+var planned_fixes = __webpack_require__(43978);
 // EXTERNAL MODULE: ./lib/core/status/purge-keys/leftover-keys.js
 var leftover_keys = __webpack_require__(78847);
+// EXTERNAL MODULE: ./lib/core/status/readings.js
+var status_readings = __webpack_require__(8125);
 // EXTERNAL MODULE: ./lib/core/diagnosis/cluster/unknown-state.js
 var unknown_state = __webpack_require__(66482);
+// EXTERNAL MODULE: ./lib/core/diagnosis/finding.js
+var finding = __webpack_require__(38668);
+// EXTERNAL MODULE: ./lib/core/diagnosis/situation.js
+var diagnosis_situation = __webpack_require__(53017);
+// EXTERNAL MODULE: ./lib/core/operations/advice.js + 1 modules
+var advice = __webpack_require__(85881);
+// EXTERNAL MODULE: ./lib/core/operations/code-properties.js
+var code_properties = __webpack_require__(75643);
+// EXTERNAL MODULE: ./lib/core/status/pods.js
+var pods = __webpack_require__(15828);
 ;// CONCATENATED MODULE: ./lib/core/status/situation.js
+
 
 
 
@@ -59055,35 +59238,16 @@ function findSituation(apply, { workloads }) {
     const { situation } = apply;
     if (situation?.kind === 'slow-api')
         return situation;
-    const whyUnread = explainUnreadWorkloads(workloads);
+    const whyUnread = (0,pods/* explainUnreadWorkloads */.B)(workloads);
     if (whyUnread !== null) {
         const summary = (0,unknown_state/* describeSlowApi */.lZ)(whyUnread);
-        return { kind: 'slow-api', summary, advice: (0,operations_advice/* withCause */.wD)(summary, finding/* RETRY_LATER */.C), hosts: [] };
+        return { kind: 'slow-api', summary, advice: (0,advice/* withCause */.wD)(summary, finding/* RETRY_LATER */.C), hosts: [] };
     }
     if (situation === null)
         return null;
     const isHeldUp = apply.isClusterBlocked && !(0,diagnosis_situation/* blocksEveryRun */.x5)(situation);
     return isHeldUp ? null : situation;
 }
-const TRANSIENT_WARNINGS = [
-    'left-cordoned',
-    'leftover-volumes',
-    'leftover-keys',
-    'restart-pending',
-    'guards-not-in-force',
-    'unlisted-node',
-    'unreachable',
-    'obstacle',
-    'no-token',
-];
-const INDEPENDENT_ERRORS = ['two-identities', 'certificate-expired', 'etcd-alarm'];
-const INVENTORY_DIFFERENCES = [
-    'ghost-member',
-    'unlisted-node',
-    'version-differs',
-    'settings-outdated',
-    'restart-pending',
-];
 function explainBySituation(situation, problems, facts) {
     let isError = situation.kind === 'slow-api';
     const others = [];
@@ -59105,6 +59269,7 @@ function reduceToCause(problem, situation) {
     return problem.severity === 'error' ? reduced : { ...reduced, symptom: true };
 }
 function isSymptom({ code, severity, hosts }, situation) {
+    const { isTransient = false, isIndependent, comparesInventory } = (0,code_properties/* propertiesOf */.P)({ code });
     const isOnInvolvedHost = hosts.some((name) => situation.hosts.includes(name));
     switch (situation.kind) {
         case 'slow-api':
@@ -59115,15 +59280,15 @@ function isSymptom({ code, severity, hosts }, situation) {
             return code === 'unhealthy-voter' && isOnInvolvedHost;
         case 'stale-commit':
         case 'invalid-edit':
-            return INVENTORY_DIFFERENCES.includes(code) || (isOnInvolvedHost && hosts.length <= 2);
+            return comparesInventory || (isOnInvolvedHost && hosts.length <= 2);
         default:
             if (code === 'locked')
                 return situation.kind === 'in-progress';
             if (code === 'restart-pending')
                 return true;
-            if (INDEPENDENT_ERRORS.includes(code))
+            if (isIndependent)
                 return false;
-            return isOnInvolvedHost && (severity === 'error' || TRANSIENT_WARNINGS.includes(code));
+            return isOnInvolvedHost && (severity === 'error' || isTransient);
     }
 }
 function chooseCode({ kind, problemCode }, facts) {
@@ -59148,25 +59313,18 @@ function chooseCode({ kind, problemCode }, facts) {
 
 
 
-
-
-
-
-
-
-
 function evaluateStatus(input, state, evidence, candidates) {
     const facts = new state_facts/* Facts */.A(state);
     const { cluster } = state.desired;
     const enabled = cluster.isEnabled === true && !input.preview;
-    const readings = readClusterValues(facts, evidence, enabled);
+    const readings = (0,status_readings/* readClusterValues */.bK)(facts, evidence, enabled);
     const isSwap = evidence.lock.kind === 'known' && evidence.lock.value.isSwap;
     const apply = (0,plan_next_apply/* planNextApply */.j3)(input, state, readings.lock.state === 'held' && !isSwap);
-    const found = findProblems(facts, readings, evidence, apply);
+    const found = (0,find_faults/* findFaults */.H)(facts, readings, evidence, apply);
     const situation = findSituation(apply, evidence);
     const hasError = found.some(({ severity }) => severity === 'error');
     const healthy = readings.quorum === true && !hasError && situation?.kind !== 'slow-api';
-    let problems = (0,fix_order/* sortInFixOrder */.L)(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
+    let problems = (0,fix_order/* sortInFixOrder */.L)(facts, (0,planned_fixes/* withEachFixOnce */.AE)(found), ({ advice }) => advice.remedy);
     problems = [...problems, ...(0,leftover_keys/* checkLeftoverKeys */.A)(facts, evidence, healthy)];
     if (situation !== null)
         problems = explainBySituation(situation, problems, facts);
@@ -59180,43 +59338,11 @@ function evaluateStatus(input, state, evidence, candidates) {
         healthy,
         ...(situation !== null && { situation: situation.kind }),
         ...readings,
-        hosts: declaredHosts.map((host) => readHostStatus(facts, evidence, host)),
+        hosts: declaredHosts.map((host) => (0,status_readings/* readHostStatus */.bp)(facts, evidence, host)),
         candidates: candidates.map((each) => (0,status_candidates/* toPublishedCandidate */.Du)(each, evidence)),
         problems: [...errors, ...warnings].map(fault/* toStatusProblem */.BM),
     };
     return { status, apply };
-}
-function findProblems(facts, readings, evidence, apply) {
-    const { cluster } = facts.state.desired;
-    const canApply = readings.enabled && (apply.situation === null || !(0,diagnosis_situation/* blocksEveryRun */.x5)(apply.situation));
-    const ofCluster = cluster.valid
-        ? findClusterProblems(facts, readings, evidence)
-        : cluster.problems.map(fault/* errorFromInventory */.Xy);
-    return [
-        ...ofCluster.map((problem) => (canApply ? withPlannedStarts(problem, apply) : problem)),
-        ...findProblemsOfHosts(facts, readings, apply, canApply),
-        ...findWorkloadProblems(facts, evidence.workloads),
-        ...checkLeftoverVolumes(facts, evidence),
-        ...checkLostHostList(facts),
-    ];
-}
-function findProblemsOfHosts(facts, readings, apply, canApply) {
-    if (!facts.state.desired.cluster.valid || facts.hosts.length === 0)
-        return [];
-    if ((0,no_login/* listHostsWithoutLogin */.F)(facts).length > 0)
-        return [];
-    if ((0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0)
-        return [];
-    const problems = facts.hosts.flatMap((host) => {
-        const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
-        if (host.entry.leaving && !hasNameConflict)
-            return findLeavingHostProblem(facts, host, apply) ?? [];
-        const problem = findHostProblem(facts, readings, host);
-        if (problem === null)
-            return [];
-        return canApply ? withPlannedFix(problem, host, apply) : problem;
-    });
-    return [...new Map(problems.map((each) => [`${each.hosts.toSorted()} ${each.advice.text}`, each])).values()];
 }
 function withEnablingFirst(problem) {
     const { advice } = problem;
@@ -59241,6 +59367,8 @@ var leaderless = __webpack_require__(99500);
 var preflight_forecast = __webpack_require__(96176);
 // EXTERNAL MODULE: ./lib/engine/reconcile/status/candidates.js
 var reconcile_status_candidates = __webpack_require__(75348);
+// EXTERNAL MODULE: ./lib/core/state/etcd/voters.js
+var voters = __webpack_require__(14717);
 // EXTERNAL MODULE: ./lib/engine/reconcile/observe/only-members.js
 var only_members = __webpack_require__(24256);
 // EXTERNAL MODULE: ./lib/engine/reconcile/recovery/unlisted-api.js
@@ -59259,7 +59387,7 @@ async function inspectDatabases(facts, datastores, clients) {
     if (!isOutage || facts.members.recoveries.isUnfinished)
         return { datastores };
     const marked = new Map(datastores);
-    const databases = await (0,reconcile_clients/* hostLimit */.e)(clients).map((0,etcd_voters/* estimateMembership */.B7)(facts).certain, async ({ name, host }) => {
+    const databases = await (0,reconcile_clients/* hostLimit */.e)(clients).map((0,voters/* estimateMembership */.B7)(facts).certain, async ({ name, host }) => {
         const probe = datastores.get(name);
         if (probe?.metrics.kind !== 'unknown')
             return [];
@@ -59292,26 +59420,23 @@ var shared_queries = __webpack_require__(65578);
 
 
 async function readHealth(assess, clients, { checksCandidates = false } = {}) {
-    const { assessment, datastores: probed } = await (0,leaderless/* assessWithDatastores */.P)(assess, clients);
+    const { assessment, datastores: probed } = await (0,leaderless/* assessWithDatastores */.PP)(assess, clients);
     const { input, intent, observed } = assessment;
     const facts = new state_facts/* Facts */.A((0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed }));
     const shared = (0,shared_queries/* withSharedQueries */.EF)(clients, facts);
     const checks = checksCandidates ? (0,reconcile_status_candidates/* startCandidateChecks */.J)(facts, shared) : null;
-    const [{ lock, now }, versions, keys, volumes, candidates, workloads, damage, exitLines, forecasted] = await Promise.all([
-        read_status_readLock(facts, clients),
-        readVersionsWithoutNode(facts, clients),
+    const [common, keys, volumes, candidates, exitLines, forecasted] = await Promise.all([
+        readClusterEvidence(facts, shared),
         readLeftoverKeys(facts, clients),
         readLeftoverVolumes(facts, clients, checks),
         checks?.candidates,
-        readWorkloads(facts, shared),
-        (0,observe_damage/* readDamage */.S)(facts, clients),
         (0,exit_lines/* readExitLines */.q)(facts, clients),
         checksCandidates ? (0,preflight_forecast/* withForecast */.K)(facts.state, shared) : facts.state,
     ]);
     clients.onObserved?.(forecasted);
     const { forecast } = forecasted.observed;
     const databases = await inspectDatabases(facts, probed, clients);
-    const evidence = { ...databases, versions, keys, volumes, workloads, damage, lock, now, runsOn: intent.runsOn };
+    const evidence = { ...databases, ...common, keys, volumes, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
     const state = (0,plan_next_apply/* asPlainApply */.nH)({
         desired: input.desired,
@@ -59322,9 +59447,15 @@ async function readHealth(assess, clients, { checksCandidates = false } = {}) {
     const mayRestart = input.preview ? [] : (0,possible_restarts/* listPossibleRestarts */.O)({ ...state, intent }, apply.simulated);
     return { facts, evidence, status, mayRestart, failedChecks: forecast?.failedChecks ?? [] };
 }
-async function read_status_readLock({ members }, clients) {
-    const lock = await clients.cluster.lockState(members.apiServers);
-    return { lock, now: clients.clock() };
+async function readClusterEvidence(facts, clients) {
+    const { isApiUp, apiServers } = facts.members;
+    const [lock, versions, workloads, damage] = await Promise.all([
+        clients.cluster.lockState(apiServers).then((lock) => ({ lock, now: clients.clock() })),
+        readVersionsWithoutNode(facts, clients),
+        isApiUp && apiServers.length > 0 ? clients.cluster.observeWorkloads(apiServers) : null,
+        (0,observe_damage/* readDamage */.S)(facts, clients),
+    ]);
+    return { ...lock, versions, workloads, damage };
 }
 async function readVersionsWithoutNode({ hosts }, clients) {
     const withoutNode = hosts.filter((host) => host.node === null && (0,scope/* canProbe */.rt)(host));
@@ -59350,11 +59481,6 @@ async function readLeftoverVolumes({ hosts }, clients, checks) {
         return [[host.name, await source.listLeftoverVolumes(host, storage.holder)]];
     });
     return new Map(entries.flat());
-}
-function readWorkloads({ members }, { cluster }) {
-    if (!members.isApiUp || members.apiServers.length === 0)
-        return null;
-    return cluster.observeWorkloads(members.apiServers);
 }
 
 

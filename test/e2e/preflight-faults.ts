@@ -119,7 +119,7 @@ export function preflightFaults(adopted: () => ManagedFleet): void {
     expectResult(await managed.dispatch(MOVED, { ...DRY_RUN, 'ignore-preflight': codes.join() }), 'planned');
   });
 
-  test('an etcd alarm is reported by name', async () => {
+  test('an etcd alarm blocks a move, and fails a drift check', async () => {
     const alarm = (action: string): string => {
       const body = JSON.stringify({ action, memberID: '1', alarm: 'NOSPACE' });
       const request = `const [cert, key, ca] = ["client.crt", "client.key", "server-ca.crt"].map((name) => fs.readFileSync(name));
@@ -128,6 +128,9 @@ export function preflightFaults(adopted: () => ManagedFleet): void {
     };
     await untilTestEnds('mini-1', alarm('ACTIVATE'), alarm('DEACTIVATE'));
     expect(expectBlocked(await managed.dispatch(MOVED, DRY_RUN), ['etcd-alarms'])).toContain('NOSPACE');
+    const night = await managed.dispatch({}, { mode: 'drift' });
+    expect([night.exitCode, night.outputs.result], night.log).toEqual([1, 'drifted']);
+    expect(night.log).toContain('etcd has a NOSPACE alarm');
     // An apply first spends a minute trying to write its lock.
     if (inject('isFullSuite')) expectBlocked(await managed.dispatch(MOVED), ['etcd-alarms']);
   });

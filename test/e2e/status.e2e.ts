@@ -58,6 +58,15 @@ stage('with the controller off, it reports the cluster and writes nothing', asyn
   expect.soft(cluster.hosts.map(({ etcd }) => etcd).sort()).toEqual(['leader', 'none', 'voter', 'voter']);
   expect.soft(await state()).toEqual(before);
   expect.soft(await fleet.kubectl('get leases,configmaps --all-namespaces --output=name')).not.toContain('fleet-');
+  // A cluster that is only minutes old cannot have had a snapshot yet.
+  expect(codesOf(cluster)).toEqual([]);
+});
+
+stage('an old snapshot is a warning, whose command saves a new one', async () => {
+  const directory = `${DATA}/server/db/snapshots`;
+  const create = `mkdir -p ${directory} && touch ${directory}/etcd-snapshot-mini-2-1700000000`;
+  await runInNode(fleet.machine('mini-2'), tool, 'server', create);
+  const cluster = await status('healthy');
   expect(codesOf(cluster)).toEqual(['no-recent-snapshot']);
   await runFix(cluster);
 });

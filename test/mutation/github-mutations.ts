@@ -180,4 +180,37 @@ const FORECAST: readonly Mutation[] = [
 ];
 
 /** The review of a pull request, the state record, `init` and the secrets in reports. */
-export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...FORECAST, ...SETUP, ...HOST_TEXT];
+const nightlyTest = (name: string) => ({ file: 'test/engine/commands/nightly-faults.long.test.ts', name });
+
+const NIGHTLY: readonly Mutation[] = [
+  {
+    name: 'nightly: an error of a status that the comparison lacks is dropped',
+    file: 'src/core/status/find-faults.ts',
+    from: '(differs || !isError)',
+    to: 'true',
+    test: nightlyTest('the error certificate-expired'),
+  },
+  {
+    name: 'nightly: an unread measurement fails the job',
+    file: 'src/core/operations/code-properties.ts',
+    from: "'unknown-state': { nightly: null }",
+    to: "'unknown-state': { nightly: 'fails' }",
+    test: nightlyTest('cannot be read'),
+  },
+  {
+    name: 'nightly: snapshots that are turned off open the issue',
+    file: 'src/core/status/datastore-problems.ts',
+    from: 'scheduleOf(host) === SCHEDULE',
+    to: 'true',
+    test: nightlyTest('turned off open the issue'),
+  },
+  {
+    name: 'nightly: a new cluster opens the issue',
+    file: 'src/core/status/datastore-problems.ts',
+    from: ' && !isNew(host)',
+    to: '',
+    test: nightlyTest('yet to begin'),
+  },
+];
+
+export const GITHUB_MUTATIONS: readonly Mutation[] = [...REVIEW, ...FORECAST, ...NIGHTLY, ...SETUP, ...HOST_TEXT];

@@ -163,7 +163,7 @@ function countsAgainstCandidate({ effect, hosts }: CheckOutcome, lost: readonly 
 }
 
 export function toPublishedCandidate(candidate: CheckedCandidate, { volumes }: StatusEvidence): Candidate {
-  const hasVolumeWarning = valueOr(volumes.get(candidate.host) ?? known([]), []).length > 0;
+  const hasVolumeWarning = valueOr(volumes?.get(candidate.host) ?? known([]), []).length > 0;
   const findings = candidate.findings.flatMap(({ code, blocks, message, isAboutLeftovers }) => {
     const repeatsVolumeWarning = isAboutLeftovers && hasVolumeWarning;
     if (!repeatsVolumeWarning) return { code, blocks, message };

@@ -1,7 +1,6 @@
 // The problems of a status that concern the cluster as a whole. The checks are independent of each other, and their
 // order is that of the report.
 
-import { findBlockedRestarts, isHeldBack, withoutRestart } from '#core/diagnosis/cluster/blocked-restarts.js';
 import { findOwnPod } from '#core/diagnosis/cluster/own-pod.js';
 import { findOutdatedSettings } from '#core/diagnosis/cluster/settings.js';
 import { findAgentsAhead, findVersionDifferences } from '#core/diagnosis/cluster/versions.js';
@@ -17,6 +16,7 @@ import type { StatusEvidence } from '#core/state/observed/status-evidence.js';
 import { describeSwap } from '#core/state/role-controller.js';
 import { listOf, namesOf } from '#core/text/lists.js';
 import { checkAvailability } from './availability.js';
+import { withBlockedRestarts } from './blocked-restarts.js';
 import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
 import {
   asWarning,
@@ -39,6 +39,7 @@ export function findClusterProblems(
   readings: ClusterReadings,
   evidence: StatusEvidence,
 ): readonly Fault[] {
+  const badRelease = badReleaseNotes(facts, evidence.damage ?? null).map(errorFromNotice);
   const problems = [
     ...checkAvailability(facts, readings, evidence),
     ...checkLock(facts, readings, evidence),
@@ -51,15 +52,12 @@ export function findClusterProblems(
     ...checkPlaybook(facts),
     ...checkApplyRecord(facts, readings),
     ...checkAdoption(facts, readings),
-    ...checkUnfinishedMaintenance(facts, evidence),
+    ...(badRelease.length > 0 ? badRelease : maintenanceNotes(facts).map(errorFromNotice).map(asWarning)),
     ...toErrors('version-skew', findAgentsAhead(facts)),
     ...toErrors('version-differs', findVersionDifferences(facts, evidence.versions)).map(asWarning),
     ...toErrors('settings-outdated', findOutdatedSettings(facts)).map(asWarning),
   ];
-  const blocked = readings.enabled ? findBlockedRestarts(facts, problems) : [];
-  const reduce = (problem: Fault): Fault =>
-    isHeldBack(facts, problem, blocked) ? { ...problem, advice: withoutRestart(problem.advice) } : problem;
-  return [...toErrors('preflight', blocked).map(asWarning), ...problems.map(reduce)];
+  return readings.enabled ? withBlockedRestarts(facts, problems) : problems;
 }
 
 function checkLock({ members }: Facts, readings: ClusterReadings, { lock, now }: StatusEvidence): readonly Fault[] {
@@ -161,11 +159,4 @@ function checkJoinUrls(facts: Facts): readonly Fault[] {
     finding(`The guards on ${listOf(affected)} have no join URL.`, 'To restore it, run:', APPLY),
   );
   return [{ code: 'guards-not-in-force', severity: 'warning', hosts: namesOf(affected), advice }];
-}
-
-/** Warns of a `restart` or an `upgrade` that was begun and not finished. */
-function checkUnfinishedMaintenance(facts: Facts, { damage = null }: StatusEvidence): readonly Fault[] {
-  const badRelease = badReleaseNotes(facts, damage);
-  if (badRelease.length > 0) return badRelease.map(errorFromNotice);
-  return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
 }

@@ -14,7 +14,7 @@ import { error, errorFromAdvice, type Fault, warning } from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 
 /** k3s saves a snapshot every twelve hours by default. */
-const DEFAULT_SCHEDULE = '0 */12 * * *';
+const SCHEDULE = '0 */12 * * *';
 const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;
 const QUOTA_WARNING_RATIO = 0.8;
 
@@ -100,7 +100,7 @@ function checkSnapshotDirectory(
 function scheduleOf({ node }: HostFacts): string | null {
   const flagValue = (name: string): string | undefined => node?.flags?.findLast(({ flag }) => flag === name)?.value;
   if (/^[t1]/i.test(flagValue('etcd-disable-snapshots') ?? '')) return null;
-  return flagValue('etcd-snapshot-schedule-cron') ?? DEFAULT_SCHEDULE;
+  return flagValue('etcd-snapshot-schedule-cron') ?? SCHEDULE;
 }
 
 /** Warns if no server has a snapshot of the last day, although k3s should have saved one. */
@@ -110,12 +110,9 @@ export function checkSnapshotAge(
   evidence: StatusEvidence,
 ): readonly Fault[] {
   // A new cluster has no snapshot until the schedule's first turn.
-  const isNew = ({ node }: HostFacts): boolean =>
-    snapshot.state === 'none' &&
-    evidence.now - Date.parse(node?.readinessSince ?? '') <= SNAPSHOT_MAX_AGE_SECONDS * 1000;
-  const server = facts.hosts.find(
-    (host) => host.isHealthyVoter && scheduleOf(host) === DEFAULT_SCHEDULE && !isNew(host),
-  );
+  const newSince = snapshot.state === 'none' ? evidence.now - SNAPSHOT_MAX_AGE_SECONDS * 1000 : Infinity;
+  const isNew = ({ node }: HostFacts): boolean => Date.parse(node?.readinessSince ?? '') > newSince;
+  const server = facts.hosts.find((host) => host.isHealthyVoter && scheduleOf(host) === SCHEDULE && !isNew(host));
   const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
   // A server whose snapshots could not be listed, such as one that is asleep, may have the newest snapshot.
   const areAllListed = estimateMembership(facts).expected.every(

@@ -76,9 +76,9 @@ export function withFaults(plan: ClusterPlan, facts: Facts, evidence: StatusEvid
     // While etcd rejects writes, the apply that would correct the drift cannot even take the lock.
     return { code: code as NoteCode, hosts, ...inlineCommands(advice), isError, isSituation: differs && isIndependent };
   });
-  const replaced = ['maintenance-pending', ...added.map(({ code }) => code)];
-  return [
-    ...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)),
-    ...notes.filter(({ code }) => !replaced.includes(code)),
-  ];
+  // The plan's note on an unfinished upgrade knows neither the head nor a bad release, so it always gives way.
+  const others = notes.filter(
+    ({ code }) => code !== 'maintenance-pending' && !added.some((each) => each.code === code),
+  );
+  return [...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)), ...others];
 }

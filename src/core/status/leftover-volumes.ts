@@ -9,7 +9,7 @@ import { type Fault, warning } from './fault.js';
  */
 export function checkLeftoverVolumes({ hosts }: Facts, { volumes }: StatusEvidence): readonly Fault[] {
   return hosts.flatMap(({ name, host, runningRole }) => {
-    const found = volumes.get(name);
+    const found = volumes?.get(name);
     if (found?.kind === 'unknown') {
       const cause = `${name} could not be checked for volumes that a role change left behind: ${found.why}.`;
       return warning('leftover-volumes', [name], `${cause} Fix that, then run this again.`);

@@ -101,7 +101,7 @@ export function readHostStatus(facts: Facts, evidence: StatusEvidence, host: Hos
     cordoned: node?.unschedulable ?? null,
     ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
     etcd: readEtcdState(facts, evidence, host),
-    k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
+    k3sVersion: node?.version ?? evidence.versions?.get(name) ?? null,
     guards: readGuards(facts, host, service),
   };
 }

@@ -2,14 +2,26 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Job, JobOptions } from '../../docs/on-github.js';
 import { propertyRuns } from '../../helpers/property-runs.js';
-import { withMachine } from '../../model/fleet.js';
+import type { Simulation } from '../../model/clients.js';
+import { withMachine, withNode } from '../../model/fleet.js';
 import { HINDRANCES } from '../../model/hindering-pods.js';
 import { withVersions } from '../../model/maintenance.js';
+import { ScriptedPods } from '../../model/scripted-pods.js';
 import { StatefulPods } from '../../model/stateful-pods.js';
 import type { Form } from '../../workstation/init/workflow/workflow-inputs.js';
-import { isGreen, MINOR, NEXT_MINOR, OLD, PATCH, textOf, upgradingOwner } from './upgrading-owner.js';
+import {
+  declaringOwner,
+  isGreen,
+  MINOR,
+  NEXT_MINOR,
+  OLD,
+  PATCH,
+  textOf,
+  type UpgradingOwner,
+  upgradingOwner,
+} from './upgrading-owner.js';
 
-// The advice of a report on an upgrade is followed to its end, from the text of the check run alone.
+// The advice of a report is followed to its end, from the text of the check run alone.
 
 const SLOW = { timeout: 600_000 };
 const everyNode = (version: string) => Array(5).fill(version);
@@ -200,4 +212,154 @@ test.each(seeds)('each printed command ends green or names a new cause: seed %i'
     causes.push(causeOf(report));
   }
   expect.fail(`The advice does not end:\n${history.join('\n\n')}`);
+});
+
+/** Starts a run and ends it at this step. Returns the options of the next run, or null if this one had fewer steps. */
+async function interrupt(
+  start: (options: JobOptions) => Promise<Job>,
+  pods: ScriptedPods,
+  way: string,
+  index: number,
+): Promise<JobOptions | null> {
+  let simulation: Simulation;
+  let left: Pick<Simulation, 'state' | 'configMap'> | undefined;
+  const { check } = await start({
+    prepare(started) {
+      simulation = started;
+      pods.options.prepare(started);
+    },
+    inject(_step, attempt) {
+      if (attempt === index) {
+        left = structuredClone({ state: simulation.state, configMap: simulation.configMap });
+        pods.isRunDead = way === 'a lost runner';
+        process.listeners('SIGINT').at(-1)('SIGINT');
+      }
+      return pods.isRunDead ? 'fail' : undefined;
+    },
+  });
+  if (left === undefined) return null;
+  // A lost runner neither cleans up nor completes its check run.
+  if (pods.isRunDead) {
+    Object.assign(check, { status: 'in_progress', conclusion: null, completedAt: null });
+    check.history.splice(1);
+  } else left = undefined;
+  return {
+    prepare(next) {
+      Object.assign(next, left, { now: 6 * 3_600_000 });
+      left = undefined;
+      pods.options.prepare(next);
+    },
+  };
+}
+
+const withPods = (): ScriptedPods => {
+  const pods = new ScriptedPods();
+  pods.workload('web', { node: 'mini2' });
+  return pods;
+};
+
+/** The nightly check and a status name the same first command, which passes and leaves nothing to do. */
+async function expectOneCommand({ on }: UpgradingOwner, options: JobOptions, step: number): Promise<void> {
+  const night = await on.nightly(options);
+  const story = `Step ${step}: ${textOf(night)}`;
+  const form = readOffers(night)[0]?.forms[0];
+  // A restart that ends during its snapshot has not begun.
+  if (form === undefined)
+    return expect([step, night.check.title], story).toEqual([0, expect.stringMatching(/^Nothing/)]);
+  // A status lists its warnings below the folded candidates.
+  const { check } = await on.manual({ mode: 'status' }, options);
+  const status = { check: { ...check, summary: check.summary.replace(/<details.*?<\/details>/gs, '') } };
+  expect(readOffers(status)[0]?.forms[0], `${story}\n${textOf(status)}`).toEqual(form);
+  const run = await on.manual(form, options);
+  expect(isGreen(run), `${story}\n${textOf(run)}`).toBe(true);
+  expect((await on.nightly(options)).check.title, story).toMatch(/^Nothing to do/);
+}
+
+describe.each([
+  ['a cancellation', true],
+  ['a cancellation', false],
+  ['a lost runner', true],
+  ['a lost runner', false],
+])("after %s (Macs: %s), the nightly check's first command finishes", SLOW, (way, macs) => {
+  test.each([
+    ['an upgrade', 30],
+    ['a restart', 20],
+  ])('%s at every step', async (work, fewestSteps) => {
+    const [owner, pods] = [await upgradingOwner({ macs }), withPods()];
+    for (let step = 0; ; step++) {
+      const release = `v1.34.${10 + step}+k3s1`;
+      const start = (options: JobOptions) =>
+        work === 'a restart'
+          ? owner.on.manual({ mode: 'restart' }, options)
+          : owner.push(owner.declare(release), options);
+      const options = await interrupt(start, pods, way, step);
+      if (options === null) return expect(step).toBeGreaterThanOrEqual(fewestSteps);
+      await expectOneCommand(owner, options, step);
+      expect(owner.running()).toEqual(everyNode(work === 'a restart' ? OLD : release));
+      expect(pods.schedulableNodes).toHaveLength(5);
+    }
+  });
+
+  // The server's removal comes with the promotion of mini4, and has five times as many steps as the agent's.
+  test.each(macs === (way === 'a lost runner') ? ['mini5', 'mini3'] : ['mini5'])(
+    'the removal of %s at every step',
+    async (host) => {
+      for (let step = 0; ; step++) {
+        const [owner, pods] = [await upgradingOwner({ macs }), withPods()];
+        const remove = () => {
+          owner.operator.declare('deleted', host);
+          if (host === 'mini3') owner.operator.declare('server', 'mini4');
+        };
+        const options = await interrupt((all) => owner.push(remove, all), pods, way, step);
+        if (options === null) return expect(step).toBeGreaterThanOrEqual(4);
+        await expectOneCommand(owner, options, step);
+        expect(Object.keys(owner.session.state.nodes)).not.toContain(host);
+      }
+    },
+  );
+});
+
+describe('the cordon of an interrupted upgrade', SLOW, () => {
+  // The fourth step waits for mini2, and the third restarts it.
+  test.each([2, 3])('is no drift at step %i, and a re-run of the merge leaves it to the upgrade', async (step) => {
+    const [owner, pods] = [await upgradingOwner(), withPods()];
+    const options = await interrupt((all) => owner.push(owner.declare(PATCH), all), pods, 'a lost runner', step);
+    const night = await owner.on.nightly(options);
+    const again = await owner.watch((all) => owner.on.push(all), options);
+    expect([isGreen(night), isGreen(again), again.restarted]).toEqual([true, false, []]);
+    expect(again.check.title).toMatch(/^Refused: An upgrade to \S+ has not finished/);
+    for (const report of [night, again]) {
+      expect(textOf(report)).toContain('mini2 is cordoned.');
+      expect(readOffers(report)[0].forms).toEqual([{ mode: 'upgrade' }]);
+    }
+  });
+
+  test('is named too if the run was lost between the drain and its record of the node', async () => {
+    const [owner, pods] = [await upgradingOwner(), withPods()];
+    const options = await interrupt((all) => owner.push(owner.declare(PATCH), all), pods, 'a cancellation', 1);
+    owner.operator.happen(withNode, 'mini2', { cordoned: true });
+    expect(textOf(await owner.on.nightly(options))).toMatch(
+      /^A restart or upgrade is unfinished.*mini2 is cordoned\./s,
+    );
+  });
+
+  test('is lifted by an apply that upgrades nothing', async () => {
+    const [owner, pods] = [await declaringOwner(true), withPods()];
+    const options = await interrupt((all) => owner.on.manual({ mode: 'upgrade' }, all), pods, 'a lost runner', 3);
+    await owner.on.nightly(options);
+    expect([isGreen(await owner.on.manual({ mode: 'apply' }, options)), pods.isCordoned('mini2')]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  test('gets the way back as its first command once the release has been reverted', async () => {
+    const [owner, pods] = [await declaringOwner(true), withPods()];
+    const options = await interrupt((all) => owner.on.manual({ mode: 'upgrade' }, all), pods, 'a cancellation', 3);
+    owner.declare(OLD)();
+    owner.session.commit();
+    for (const form of readOffers(await owner.on.nightly(options))[0].forms)
+      expect(isGreen(await owner.on.manual(form, options))).toBe(true);
+    expect(owner.running()).toEqual(everyNode(OLD));
+  });
 });

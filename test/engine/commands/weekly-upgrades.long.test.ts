@@ -101,6 +101,12 @@ describe.each([
       const outdated = Object.keys(owner.session.state.machines).filter((_, n) => owner.running()[n] !== release());
       expect([[], [LAPTOP]], story).toContainEqual(outdated);
       expect(textOf(night), story).not.toContain('unfinished');
+      // A laptop that has woken since still needs the release.
+      if (outdated.length === 0)
+        expect(
+          owner.on.github.issues.filter(({ state }) => state === 'open'),
+          story,
+        ).toEqual([]);
     }
 
     owner.operator.happen(reconnect, LAPTOP);

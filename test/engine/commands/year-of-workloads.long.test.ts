@@ -68,4 +68,5 @@ test.each(cases)('a year with %s needs no person (Macs: %s)', { timeout: 600_000
     pods.commandReboots = false;
     for (const _ of [1, 2, 3]) pods.pass(MONTH_SECONDS / 3);
   }
+  expect(owner.on.github.issues).toEqual([]);
 });

@@ -56,5 +56,7 @@ export const remove = (path) => request('DELETE', path).then(JSON.parse, nullOn(
 export async function setCondition(node, type, status, reason) {
   const current = node.status.conditions?.find((each) => each.type === type);
   if (current?.status === status && current.reason === reason) return;
-  await patch(`${NODES}/${node.metadata.name}/status`, { status: { conditions: [{ type, status, reason }] } });
+  const lastTransitionTime = current?.status === status ? current.lastTransitionTime : new Date().toISOString();
+  const conditions = [{ type, status, reason, lastTransitionTime }];
+  await patch(`${NODES}/${node.metadata.name}/status`, { status: { conditions } });
 }

@@ -37,7 +37,7 @@ export interface DatastoreEvidence {
   readonly snapshots: Known<readonly SnapshotFile[]>;
 }
 
-/** What a status needs in addition to the observation. Maps are by inventory name. */
+/** What a status needs in addition to the observation. A drift check reads less. Maps are by inventory name. */
 export interface StatusEvidence {
   /** For each reachable host that is declared as a server, runs one or has a datastore. */
   readonly datastores: ReadonlyMap<string, DatastoreEvidence>;
@@ -45,11 +45,11 @@ export interface StatusEvidence {
   readonly unlistedMajority?: readonly string[];
   readonly routeToApi?: Known<string | null>;
   /** The installed k3s versions of the hosts whose Node could not be read. */
-  readonly versions: ReadonlyMap<string, string | null>;
+  readonly versions?: ReadonlyMap<string, string | null> | undefined;
   /** For each host that is only an agent. */
-  readonly keys: ReadonlyMap<string, Known<LeftoverKeys>>;
+  readonly keys?: ReadonlyMap<string, Known<LeftoverKeys>> | undefined;
   /** For each Compose host whose roles have separate local-path volumes. */
-  readonly volumes: ReadonlyMap<string, Known<readonly LeftoverVolumes[]>>;
+  readonly volumes?: ReadonlyMap<string, Known<readonly LeftoverVolumes[]>> | undefined;
   readonly lock: Known<{ readonly holder: string | null; readonly isSwap: boolean; readonly expiresAt: number }>;
   /** Null while the API is down. */
   readonly workloads: Workloads | null;

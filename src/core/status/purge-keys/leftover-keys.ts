@@ -16,7 +16,7 @@ export function checkLeftoverKeys({ hosts }: Facts, { keys }: StatusEvidence, is
   const warnings: Fault[] = [];
   const hostsWithKeys: HostFacts[] = [];
   for (const host of hosts) {
-    const found = keys.get(host.name);
+    const found = keys?.get(host.name);
     if (found?.kind === 'known' && !found.value.paths.every(isManifest)) hostsWithKeys.push(host);
     // Only a host that has been a server records the cluster ID.
     const wasServer = host.current?.clusterId != null;

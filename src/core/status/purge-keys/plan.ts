@@ -24,7 +24,7 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
   if (!cluster.valid) return empty;
   const refusal = findRefusal(name, facts, status);
   if (refusal !== null) return { ...empty, refusals: [refusal] };
-  const keys = evidence.keys.get(name);
+  const keys = evidence.keys?.get(name);
   if (keys?.kind !== 'known') {
     const why = keys?.why ?? 'it was not asked';
     const message = `The files on ${name} could not be listed: ${why}. Fix that, then run this again.`;

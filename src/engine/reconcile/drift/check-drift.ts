@@ -77,7 +77,7 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
     state = { ...state, observed: { ...state.observed, forecast } };
     next = planNextApply(apply.input, asPlainApply(state));
   }
-  // A drift check doubts the declared versions, which come from the last applied commit unless the head follows it.
+  // The advice on an upgrade may trust the declared versions only if they are the head's, as they are in an apply.
   const latest = { ...factsAtHead.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
   plan = { ...plan, notes: withFaults(plan, new Facts(edit === null ? latest : asPlainApply(latest)), evidence) };
   const situation = next?.situation ?? null;
@@ -85,15 +85,7 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state, next?.simulated) };
 }
 
-const UNREAD: StatusEvidence = {
-  datastores: new Map(),
-  versions: new Map(),
-  keys: new Map(),
-  volumes: new Map(),
-  lock: unknown('it was not read'),
-  workloads: null,
-  now: 0,
-};
+const UNREAD: StatusEvidence = { datastores: new Map(), lock: unknown('it was not read'), workloads: null, now: 0 };
 
 /** What a status reads, except for the files that a role change has left. In an outage, the plan has the cause. */
 async function readEvidence(facts: Facts, clients: Clients): Promise<StatusEvidence> {
@@ -103,7 +95,7 @@ async function readEvidence(facts: Facts, clients: Clients): Promise<StatusEvide
     readClusterEvidence(facts, clients),
     ...servers.map(async ({ name, host }) => [name, await probeAfterElection(host, clients)] as const),
   ]);
-  return { ...UNREAD, ...common, datastores: new Map(datastores) };
+  return { ...common, datastores: new Map(datastores) };
 }
 
 /** Work that is waiting has a plan, so it gets all preflight checks, including those of the hosts. */

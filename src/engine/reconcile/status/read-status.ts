@@ -74,24 +74,16 @@ export async function readHealth(
 }
 
 /** The evidence that a drift check reads too, besides the datastores. */
-export async function readClusterEvidence(
-  facts: Facts,
-  clients: Clients,
-): Promise<Pick<StatusEvidence, 'lock' | 'now' | 'versions' | 'workloads' | 'damage'>> {
+export async function readClusterEvidence(facts: Facts, clients: Clients): Promise<Omit<StatusEvidence, 'datastores'>> {
   const { isApiUp, apiServers } = facts.members;
   const [lock, versions, workloads, damage] = await Promise.all([
-    readLock(facts, clients),
+    // The Lease's expiry is judged at the time of reading, however long the other probes take.
+    clients.cluster.lockState(apiServers).then((lock) => ({ lock, now: clients.clock() })),
     readVersionsWithoutNode(facts, clients),
     isApiUp && apiServers.length > 0 ? clients.cluster.observeWorkloads(apiServers) : null,
     readDamage(facts, clients),
   ]);
   return { ...lock, versions, workloads, damage };
-}
-
-/** The Lease's expiry is judged at the time of reading, however long the other probes take. */
-async function readLock({ members }: Facts, clients: Clients): Promise<Pick<StatusEvidence, 'lock' | 'now'>> {
-  const lock = await clients.cluster.lockState(members.apiServers);
-  return { lock, now: clients.clock() };
 }
 
 /** A Node reports its k3s version, so only the hosts without one are asked. */

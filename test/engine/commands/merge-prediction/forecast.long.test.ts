@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import * as clusterModule from '#adapters/kubernetes/cluster.js';
 import { known } from '#core/state/observed/known.js';
+import { startedAgo } from '../../../adapters/kubernetes/objects.js';
 import type { Job, JobOptions } from '../../../docs/on-github.js';
 import { plainTextOf } from '../../../helpers/check-text.js';
 import { propertyRuns } from '../../../helpers/property-runs.js';
@@ -100,6 +101,27 @@ describe('after a nightly check, a pull request', SLOW, () => {
     const { plan, apply } = await owner.merge(EDITS.upgrade(owner), pods.options);
     expect([isGreen(plan), isGreen(apply)]).toEqual([true, true]);
   });
+
+  // GitLab, Jenkins and Airflow start a pod without a controller for each job.
+  test.each([
+    ['Never', 120, true],
+    ['Never', 5 * 3600, true],
+    ['Never', 25 * 3600, false],
+    ['Always', 120, false],
+  ])(
+    'beside a bare pod with restartPolicy %s that had run for %i seconds is green: %s',
+    async (policy, seconds, green) => {
+      const [owner, pods] = [await upgradingOwner({ macs: false }), new StatefulPods()];
+      pods.bare('ci-job', 'mini3', policy);
+      await owner.on.nightly({
+        prepare(simulation) {
+          pods.options.prepare(simulation);
+          Object.assign(pods.pod('ci-job').status, startedAgo(seconds));
+        },
+      });
+      expect(isGreen(await owner.propose(EDITS.move(owner)))).toBe(green);
+    },
+  );
 
   test('that changes no inventory file stays green, because it may be the fix', async () => {
     const { owner, options } = await withPods('a database with one instance', 'mini2');

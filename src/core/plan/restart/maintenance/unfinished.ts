@@ -103,7 +103,21 @@ export function describeUnfinished(
   const fault = findFaultOfHost(facts);
   if (fault !== null) sentences.push(fault);
   const { text, remedy } = adviseOnRecord(facts, record, request);
-  return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
+  return {
+    code: 'maintenance-pending',
+    message: [...sentences, text, ...nameBackup(facts, record)].join(' '),
+    hosts: pending,
+    remedy,
+  };
+}
+
+/** After a failure or a revert, a server may need a restore to go back. The advice on that names the backup itself. */
+function nameBackup(facts: Facts, record: MaintenanceRecord): readonly string[] {
+  const { backup, release } =
+    record.target === null ? { backup: record.snapshot, release: '' } : recordedWayBack(facts);
+  const goal = hasUpgradeFailed(facts) ? () => release : targetVersionOf;
+  if (backup === null || findServerNeedingRestore(facts, goal)) return [];
+  return [`The ${facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot'} from before it began is ${backup}.`];
 }
 
 function adviseOnRecord(facts: Facts, record: MaintenanceRecord, request?: MaintenanceRequest): RecordAdvice {

@@ -17590,7 +17590,10 @@ function planCompletion(facts, host) {
     const repairReason = (0,agent_repairs/* findAgentRepairReason */.k)(facts, host);
     if (repairReason !== null)
         return planRepair(facts, host, repairReason);
-    if (host.isInService && keepsCordon(facts, host))
+    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
+    const isExpected = (0,progress/* hasFailedTrial */.mt)(host) || (host.isCordonedByUs && (0,maintenance_progress/* hasTurn */._E)(facts, host));
+    const keepsCordon = (0,progress/* isHeldBack */.PT)(facts, host) ? kind !== 'uncordon' : kind === 'drift' && isExpected;
+    if (host.isInService && keepsCordon)
         return host_plan/* NO_STEPS */.OH;
     const verification = planVerification(facts, host, desiredRole);
     if (verification !== null)
@@ -17605,14 +17608,6 @@ function planCompletion(facts, host) {
         return (0,host_plan/* proceed */.rj)((0,node_restart/* finishRestart */.BM)(facts, host).map((action) => (0,host_plan/* step */.PM)(host, action, 'The node can run pods again.')));
     }
     return checkActivated(host);
-}
-function keepsCordon(facts, host) {
-    const { kind } = (0,run_kind/* runOf */.ng)(facts.state);
-    if ((0,progress/* isHeldBack */.PT)(facts, host))
-        return kind !== 'uncordon';
-    if (kind === 'drift')
-        return (0,progress/* hasFailedTrial */.mt)(host) || (host.isCordonedByUs && (0,maintenance_progress/* hasTurn */._E)(facts, host));
-    return host.isCordonedByUs && (0,progress/* upgradesOnApply */.$c)(facts) && (0,node_restart/* isLeftToUpgrade */.Py)(facts, host);
 }
 function planCorrections(facts, host, current, role) {
     const steps = [];
@@ -25797,7 +25792,6 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   D5: () => (/* binding */ beginRestart),
 /* harmony export */   EX: () => (/* binding */ awaitsWorkloads),
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
-/* harmony export */   Py: () => (/* binding */ isLeftToUpgrade),
 /* harmony export */   bB: () => (/* binding */ liftCordon),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
@@ -30379,9 +30373,9 @@ function formatTitle(report) {
     if ((0,unfinished_run/* isInterrupted */.fT)(report))
         return (0,summary_interruption/* describeInterruption */.N)(report).title;
     const changes = (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report);
-    const result = (0,verdict/* executesSteps */.gl)(report)
-        ? [...changes, describeMainCluster(report)]
-        : [describeMainCluster(report), ...changes];
+    const done = plan.clusters.flatMap(({ steps }) => steps).filter(({ state }) => state === 'done');
+    const isPartlyDone = (0,verdict/* executesSteps */.gl)(report) && done.some(({ action }) => action !== 'uncordon');
+    const result = isPartlyDone ? [...changes, describeMainCluster(report)] : [describeMainCluster(report), ...changes];
     return [...(0,node_states/* nameNodesOutOfService */.z0)(plan.clusters), ...result].join(' ');
 }
 function describeMainCluster(report) {
@@ -36786,7 +36780,7 @@ function newestSnapshot({ datastores }, hosts) {
 
 const CONSENT = `give it the annotation ${_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .SAFE_TO_EVICT */ .gG}: "true"`;
 function adviseOnBarePods() {
-    return `Run such a pod from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}.`;
+    return `If such a pod runs a job, retry when it has finished. Otherwise run it from a Deployment or StatefulSet, or delete it. To let every drain delete it, ${CONSENT}.`;
 }
 function offerConsentForFiles() {
     return `If all nodes share a pod's hostPath, or the pod can do without it, ${CONSENT}.`;
@@ -38988,9 +38982,10 @@ function checkDatabase(facts, { alarms, databaseBytes, quotaBytes }) {
     const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
     if (ratio < QUOTA_WARNING_RATIO)
         return [];
-    const message = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. ` +
-        "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
-    return [(0,fault/* warning */.$e)('database-size', [], message, { kind: 'maintenance', mode: 'restart' })];
+    const cause = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota.`;
+    const fix = "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
+    const advice = (0,operations_advice/* withCause */.wD)(cause, (0,operations_advice/* advise */.TH)(fix, { kind: 'maintenance', mode: 'restart' }));
+    return [(0,fault/* asWarning */.PQ)((0,fault/* errorFromAdvice */.tE)('database-size', [], advice))];
 }
 function adviseOnNoSpace(facts) {
     const servers = (0,voters/* estimateMembership */.B7)(facts).certain.filter((host) => host.isUp('server'));
@@ -39084,6 +39079,7 @@ function findClusterProblems(facts, readings, evidence) {
     const problems = [
         ...checkAvailability(facts, readings, evidence),
         ...checkLock(facts, readings, evidence),
+        ...(badRelease.length > 0 ? [] : (0,unfinished/* maintenanceNotes */.PL)(facts).map(fault/* errorFromNotice */.rn).map(fault/* asWarning */.PQ)),
         ...checkDatabase(facts, readings),
         ...checkServers(facts, evidence),
         ...toErrors('runs-on-node', (0,own_pod/* findOwnPod */.V)(facts, evidence.runsOn ?? [])).map(fault/* asWarning */.PQ),
@@ -39092,7 +39088,7 @@ function findClusterProblems(facts, readings, evidence) {
         ...checkPlaybook(facts),
         ...checkApplyRecord(facts, readings),
         ...checkAdoption(facts, readings),
-        ...(badRelease.length > 0 ? badRelease : (0,unfinished/* maintenanceNotes */.PL)(facts).map(fault/* errorFromNotice */.rn).map(fault/* asWarning */.PQ)),
+        ...badRelease,
         ...toErrors('version-skew', findAgentsAhead(facts)),
         ...toErrors('version-differs', findVersionDifferences(facts, evidence.versions)).map(fault/* asWarning */.PQ),
         ...toErrors('settings-outdated', findOutdatedSettings(facts)).map(fault/* asWarning */.PQ),
@@ -39358,7 +39354,8 @@ function withFaults(plan, facts, evidence) {
         const mayBePlanned = fixedBy === 'rollout' || refusals.some((each) => each.code === code);
         if (differs && mayBePlanned && !notes.some((each) => each.code === code))
             return [];
-        return { code: code, hosts, ...(0,operations_advice/* inlineCommands */.i5)(advice), isError, isSituation: differs && isIndependent };
+        const isSituation = isError && (!differs || isIndependent);
+        return { code: code, hosts, ...(0,operations_advice/* inlineCommands */.i5)(advice), isError, isSituation };
     });
     const others = notes.filter(({ code }) => code !== 'maintenance-pending' && !added.some((each) => each.code === code));
     return [...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)), ...others];
@@ -54670,7 +54667,8 @@ async function checkDrift(first, history, clients) {
     if (clients === undefined)
         return { ...plan, drift: (0,drift/* rateDrift */.kU)(facts, { ...plan, notes: (0,find_faults/* withFaults */.i)(plan, factsAtHead, UNREAD) }) };
     const shared = (0,shared_queries/* withSharedQueries */.EF)(clients, facts);
-    const evidence = await readEvidence(factsAtHead, shared);
+    const examined = clusterAtHead.valid ? factsAtHead : facts;
+    const evidence = await readEvidence(examined, shared);
     const isWaiting = (0,after_apply/* isUpgradeDue */.nc)(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
     const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
     let state = await (0,preflight_forecast/* withForecast */.K)((apply === null ? factsAtHead : (0,assess/* factsOf */.xS)(apply)).state, shared);
@@ -54685,8 +54683,8 @@ async function checkDrift(first, history, clients) {
         state = { ...state, observed: { ...state.observed, forecast } };
         next = (0,plan_next_apply/* planNextApply */.j3)(apply.input, (0,plan_next_apply/* asPlainApply */.nH)(state));
     }
-    const latest = { ...factsAtHead.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
-    plan = { ...plan, notes: (0,find_faults/* withFaults */.i)(plan, new state_facts/* Facts */.A(edit === null ? latest : (0,plan_next_apply/* asPlainApply */.nH)(latest)), evidence) };
+    const latest = { ...examined.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
+    plan = { ...plan, notes: (0,find_faults/* withFaults */.i)(plan, new state_facts/* Facts */.A(examined === facts ? latest : (0,plan_next_apply/* asPlainApply */.nH)(latest)), evidence) };
     const situation = next?.situation ?? null;
     if (situation !== null)
         plan = { ...plan, ...(0,drift/* withSituation */.NB)(plan, situation), situation };

@@ -47,10 +47,11 @@ export function formatTitle(report: RunReport): string {
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
   if (isInterrupted(report)) return describeInterruption(report).title;
   const changes = nameChangesDespiteRefusals(report);
-  // The verdict of a run is that it is partly done, and that of a plan is its refusal.
-  const result = executesSteps(report)
-    ? [...changes, describeMainCluster(report)]
-    : [describeMainCluster(report), ...changes];
+  // The verdict of a run is that it is partly done. That of a plan is its refusal, and so is that of a run which has
+  // only lifted a cordon, as the re-run of an interrupted upgrade does.
+  const done = plan.clusters.flatMap(({ steps }) => steps).filter(({ state }) => state === 'done');
+  const isPartlyDone = executesSteps(report) && done.some(({ action }) => action !== 'uncordon');
+  const result = isPartlyDone ? [...changes, describeMainCluster(report)] : [describeMainCluster(report), ...changes];
   return [...nameNodesOutOfService(plan.clusters), ...result].join(' ');
 }
 

@@ -43,6 +43,8 @@ export function findClusterProblems(
   const problems = [
     ...checkAvailability(facts, readings, evidence),
     ...checkLock(facts, readings, evidence),
+    // No other restart can begin until this one is over.
+    ...(badRelease.length > 0 ? [] : maintenanceNotes(facts).map(errorFromNotice).map(asWarning)),
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
     ...toErrors('runs-on-node', findOwnPod(facts, evidence.runsOn ?? [])).map(asWarning),
@@ -52,7 +54,7 @@ export function findClusterProblems(
     ...checkPlaybook(facts),
     ...checkApplyRecord(facts, readings),
     ...checkAdoption(facts, readings),
-    ...(badRelease.length > 0 ? badRelease : maintenanceNotes(facts).map(errorFromNotice).map(asWarning)),
+    ...badRelease,
     ...toErrors('version-skew', findAgentsAhead(facts)),
     ...toErrors('version-differs', findVersionDifferences(facts, evidence.versions)).map(asWarning),
     ...toErrors('settings-outdated', findOutdatedSettings(facts)).map(asWarning),

@@ -3,14 +3,14 @@
 import { addDisruptionWarnings } from '#core/diagnosis/advice/disruption-warnings.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '#core/diagnosis/advice/host-commands.js';
 import { commandFor } from '#core/messages/option-names.js';
-import { type Advice, adviseInWords } from '#core/operations/advice.js';
+import { type Advice, advise, adviseInWords, withCause } from '#core/operations/advice.js';
 import { quoteCommands } from '#core/operations/remedy.js';
 import { estimateMembership, isObserved } from '#core/state/etcd/voters.js';
 import type { Facts } from '#core/state/facts.js';
 import type { HostFacts } from '#core/state/host-facts.js';
 import { valueOr } from '#core/state/observed/known.js';
 import type { DatastoreEvidence, StatusEvidence } from '#core/state/observed/status-evidence.js';
-import { error, errorFromAdvice, type Fault, warning } from './fault.js';
+import { asWarning, error, errorFromAdvice, type Fault, warning } from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 
 /** k3s saves a snapshot every twelve hours by default. */
@@ -28,10 +28,10 @@ export function checkDatabase(facts: Facts, { alarms, databaseBytes, quotaBytes 
   }
   const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
   if (ratio < QUOTA_WARNING_RATIO) return [];
-  const message =
-    `The etcd database uses ${Math.floor(ratio * 100)}% of its quota. ` +
-    "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
-  return [warning('database-size', [], message, { kind: 'maintenance', mode: 'restart' })];
+  const cause = `The etcd database uses ${Math.floor(ratio * 100)}% of its quota.`;
+  const fix = "Raise quota-backend-bytes in the servers' etcd-arg, or defragment it with a drained restart:";
+  const advice = withCause(cause, advise(fix, { kind: 'maintenance', mode: 'restart' }));
+  return [asWarning(errorFromAdvice('database-size', [], advice))];
 }
 
 /** k3s ships no etcdctl. At each start, it defragments its member and clears that member's NOSPACE alarm. */

@@ -111,7 +111,7 @@ test('after a job was cancelled as a restart began, no check contradicts itself'
   };
   await push(declare(PATCH), cancelled);
   const [rerun, revert] = [await on.push(), await propose(declare(OLD))];
-  expect([isGreen(rerun), rerun.check.title]).toEqual([false, expect.stringMatching(/^Partly done.*Refused/)]);
+  expect([isGreen(rerun), rerun.check.title]).toEqual([false, expect.stringMatching(/^Refused.*Partly done/)]);
   expect(rerun.check.summary).not.toMatch(/^Partly done/);
   expect(revert.check.title).toBe(`Restart mini2 with k3s ${OLD}.`);
   expect([rerun, revert].map(({ check }) => findContradiction(plainTextOf(check)))).toEqual([null, null]);

@@ -69,6 +69,7 @@ const withLock = (lock): JobOptions => ({
 
 const expiring = (days: number) => () => ({ firstExpiry: { path: 'client.crt', expiresAt: Date.now() + days * DAY } });
 const NO_SPACE = onDatastores(() => ({ health: known('NOSPACE') }));
+const FULL = onDatastores(() => ({ bytes: 0.95 * 2 ** 31 }));
 const NO_DNS = { workloads: () => ({ ...NO_WORKLOADS, dns: known('enabled') }) };
 const NO_SNAPSHOT = onDatastores(() => ({ snapshots: known([]) }));
 const OLD_SNAPSHOT = onDatastores(() => ({ snapshots: known([{ path: '/old', createdAt: Date.now() - 3 * DAY }]) }));
@@ -154,7 +155,7 @@ const DRIFT: readonly [string, Arrange][] = [
 ];
 
 const WORK: readonly [string, Arrange][] = [
-  ['database-size', () => onDatastores(() => ({ bytes: 0.95 * 2 ** 31 }))],
+  ['database-size', () => FULL],
   ['no-recent-snapshot', () => OLD_SNAPSHOT],
   ['no-recent-snapshot', () => NO_SNAPSHOT],
   ['snapshot-directory', () => onDatastores((name) => name === 'mini2' && { missingSnapshotDir: '/backup' })],
@@ -308,6 +309,35 @@ describe('beside a stopped agent,', () => {
   test('the apply comes first if DNS is down, because the agent may have its pod', async () => {
     expect((await read(NO_DNS)).text).toMatch(/^Correct the drift on mini5.*\(mode: apply\).*dns-down/s);
   });
+});
+
+test('an alarm is reported beside a merged edit that every apply refuses', async () => {
+  const owner = await upgradingOwner({ macs: false });
+  await owner.push(() => owner.operator.declare('agent', 'mini3'));
+  expect((await readBoth(() => NO_SPACE, owner)).text).toMatch(/cannot be applied.*NOSPACE/s);
+});
+
+test('an error comes before the warning about a sleeping laptop', async () => {
+  const { text } = await readBoth((owner) => happen(powerOff, 'mini5')(owner) ?? NO_DNS);
+  expect(text).toMatch(/dns-down.*mini5 does not answer/s);
+});
+
+test('an unfinished upgrade comes before the work that it would get refused', async () => {
+  const owner = await upgradingOwner();
+  await owner.merge(owner.declare(PATCH), failing('drain', 'mini3'));
+  owner.operator.happen(withMachine, 'mini2', { guarded: false });
+  const { found, text } = await readBoth(() => FULL, owner);
+  expect(found).toEqual(['warning maintenance-pending', 'warning database-size', 'warning guards-not-in-force']);
+  expect(/the workflow \(mode: (\w+)/.exec(text)[1]).toBe('upgrade');
+});
+
+test('a clone that is out of date is not advised to restart for a full database', async () => {
+  const { merge, session, unrelated } = await upgradingOwner();
+  await merge(unrelated);
+  session.switchTo('HEAD~1');
+  const screen = await session.run('drift', FULL);
+  expect(screen).toContain('95% of its quota');
+  expect(screen).not.toContain('fleet-role restart');
 });
 
 test('the restart that a full database is advised to get closes the issue', async () => {

@@ -321,17 +321,15 @@ describe.each([
 
 describe('the cordon of an interrupted upgrade', SLOW, () => {
   // The fourth step waits for mini2, and the third restarts it.
-  test.each([2, 3])('is no drift at step %i, and a re-run of the merge leaves it to the upgrade', async (step) => {
+  test.each([2, 3])('is no drift at step %i, and a re-run of the merge only lifts it', async (step) => {
     const [owner, pods] = [await upgradingOwner(), withPods()];
     const options = await interrupt((all) => owner.push(owner.declare(PATCH), all), pods, 'a lost runner', step);
     const night = await owner.on.nightly(options);
     const again = await owner.watch((all) => owner.on.push(all), options);
     expect([isGreen(night), isGreen(again), again.restarted]).toEqual([true, false, []]);
     expect(again.check.title).toMatch(/^Refused: An upgrade to \S+ has not finished/);
-    for (const report of [night, again]) {
-      expect(textOf(report)).toContain('mini2 is cordoned.');
-      expect(readOffers(report)[0].forms).toEqual([{ mode: 'upgrade' }]);
-    }
+    expect([textOf(night), pods.isCordoned('mini2')]).toEqual([expect.stringContaining('mini2 is cordoned.'), false]);
+    for (const report of [night, again]) expect(readOffers(report)[0].forms).toEqual([{ mode: 'upgrade' }]);
   });
 
   test('is named too if the run was lost between the drain and its record of the node', async () => {
@@ -341,16 +339,6 @@ describe('the cordon of an interrupted upgrade', SLOW, () => {
     expect(textOf(await owner.on.nightly(options))).toMatch(
       /^A restart or upgrade is unfinished.*mini2 is cordoned\./s,
     );
-  });
-
-  test('is lifted by an apply that upgrades nothing', async () => {
-    const [owner, pods] = [await declaringOwner(true), withPods()];
-    const options = await interrupt((all) => owner.on.manual({ mode: 'upgrade' }, all), pods, 'a lost runner', 3);
-    await owner.on.nightly(options);
-    expect([isGreen(await owner.on.manual({ mode: 'apply' }, options)), pods.isCordoned('mini2')]).toEqual([
-      true,
-      false,
-    ]);
   });
 
   test('gets the way back as its first command once the release has been reverted', async () => {

@@ -6,11 +6,11 @@ import type { HostFacts } from '#core/state/host-facts.js';
 import type { ReachedHost } from '#core/state/observed/host.js';
 import { hasTurn } from '#core/state/restart/maintenance-progress.js';
 import { isDriftCheck, runOf } from '#core/state/run-kind.js';
-import { hasFailedTrial, isHeldBack, upgradesOnApply } from '#core/state/upgrade/progress.js';
+import { hasFailedTrial, isHeldBack } from '#core/state/upgrade/progress.js';
 import { completesMigration } from '../etcd/sqlite-migration.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, step } from '../host-plan.js';
 import { checkFailedUpgrade } from '../restart/maintenance/repair.js';
-import { awaitsWorkloads, finishRestart, isLeftToUpgrade } from '../restart/node-restart.js';
+import { awaitsWorkloads, finishRestart } from '../restart/node-restart.js';
 import { checkActivated, isRolloutDue, planRepair, planRollout, verifyRollout } from '../restart/rollout.js';
 import { labelsAfterStart } from '../role-change/node-metadata.js';
 import { nextTaintAction } from '../role-change/taints.js';
@@ -35,7 +35,11 @@ export function planCompletion(facts: Facts, host: HostFacts): HostPlan {
   const repairReason = findAgentRepairReason(facts, host);
   if (repairReason !== null) return planRepair(facts, host, repairReason);
 
-  if (host.isInService && keepsCordon(facts, host)) return NO_STEPS;
+  // The run that continues a restart or an upgrade, or repeats a failed trial, lifts the cordon, so that is no drift.
+  const { kind } = runOf(facts.state);
+  const isExpected = hasFailedTrial(host) || (host.isCordonedByUs && hasTurn(facts, host));
+  const keepsCordon = isHeldBack(facts, host) ? kind !== 'uncordon' : kind === 'drift' && isExpected;
+  if (host.isInService && keepsCordon) return NO_STEPS;
 
   const verification = planVerification(facts, host, desiredRole);
   if (verification !== null) return verification;
@@ -50,15 +54,6 @@ export function planCompletion(facts: Facts, host: HostFacts): HostPlan {
     return proceed(finishRestart(facts, host).map((action) => step(host, action, 'The node can run pods again.')));
   }
   return checkActivated(host);
-}
-
-/** Whether it is for the run that continues a restart or an upgrade, or repeats a failed trial, to finish this node. */
-function keepsCordon(facts: Facts, host: HostFacts): boolean {
-  const { kind } = runOf(facts.state);
-  if (isHeldBack(facts, host)) return kind !== 'uncordon';
-  if (kind === 'drift') return hasFailedTrial(host) || (host.isCordonedByUs && hasTurn(facts, host));
-  // Such an apply ends by continuing the upgrade or by refusing to, and the owner may have cancelled it to spare pods.
-  return host.isCordonedByUs && upgradesOnApply(facts) && isLeftToUpgrade(facts, host);
 }
 
 /** Updates the files and the Node of the host to match its role. None of these steps interrupts k3s. */

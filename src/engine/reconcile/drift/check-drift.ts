@@ -63,7 +63,8 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
     return { ...plan, drift: rateDrift(facts, { ...plan, notes: withFaults(plan, factsAtHead, UNREAD) }) };
 
   const shared = withSharedQueries(clients, facts);
-  const evidence = await readEvidence(factsAtHead, shared);
+  const examined = clusterAtHead.valid ? factsAtHead : facts;
+  const evidence = await readEvidence(examined, shared);
   const isWaiting = isUpgradeDue(factsAtHead) || dependsOnNextApply(facts, intent, editedHosts);
   const apply = isWaiting ? await assessNextApply(first, history, clients) : null;
   let state = await withForecast((apply === null ? factsAtHead : factsOf(apply)).state, shared);
@@ -78,8 +79,8 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
     next = planNextApply(apply.input, asPlainApply(state));
   }
   // The advice on an upgrade may trust the declared versions only if they are the head's, as they are in an apply.
-  const latest = { ...factsAtHead.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
-  plan = { ...plan, notes: withFaults(plan, new Facts(edit === null ? latest : asPlainApply(latest)), evidence) };
+  const latest = { ...examined.state, observed: { ...assessment.observed, forecast: state.observed.forecast } };
+  plan = { ...plan, notes: withFaults(plan, new Facts(examined === facts ? latest : asPlainApply(latest)), evidence) };
   const situation = next?.situation ?? null;
   if (situation !== null) plan = { ...plan, ...withSituation(plan, situation), situation };
   return { ...plan, drift: rateDrift(facts, plan), mayRestart: listPossibleRestarts(state, next?.simulated) };

@@ -31272,7 +31272,7 @@ function selectFindings(plan) {
         situation: itemsOf('situation'),
         symptoms: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(symptoms, cluster),
         errors: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(cluster.problems, cluster),
-        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)(refusals, cluster),
+        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)([...refusals, ...(notes.refusals ?? [])], cluster),
         refusalLabel: chooseRefusalLabel(plan, refusals),
         warnings: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .groupFindings */ .k)([...new Set([...leftOut, ...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings])], cluster),
         risks: itemsOf('risks'),
@@ -31314,6 +31314,8 @@ function withoutFix(notice) {
 function classifyNote(note) {
     if (note.isSituation)
         return 'situation';
+    if (note.isError)
+        return 'refusals';
     if (note.isBackground)
         return 'background';
     const { group } = (0,_core_operations_code_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .propertiesOf */ .P)(note);
@@ -39354,11 +39356,10 @@ function withFaults(plan, facts, evidence) {
         const mayBePlanned = fixedBy === 'rollout' || refusals.some((each) => each.code === code);
         if (differs && mayBePlanned && !notes.some((each) => each.code === code))
             return [];
-        const isSituation = isError && (!differs || isIndependent);
-        return { code: code, hosts, ...(0,operations_advice/* inlineCommands */.i5)(advice), isError, isSituation };
+        return { code: code, hosts, ...(0,operations_advice/* inlineCommands */.i5)(advice), isError, isSituation: differs && isIndependent };
     });
-    const others = notes.filter(({ code }) => code !== 'maintenance-pending' && !added.some((each) => each.code === code));
-    return [...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)), ...others];
+    const others = notes.filter(({ code }) => code !== 'maintenance-pending');
+    return [...added, ...others.filter(({ code }) => !added.some((each) => each.code === code))];
 }
 
 

@@ -73,13 +73,10 @@ export function withFaults(plan: ClusterPlan, facts: Facts, evidence: StatusEvid
     // The plan may have a rollout as steps, and an unfinished upgrade as a refusal. It then has no note on them.
     const mayBePlanned = fixedBy === 'rollout' || refusals.some((each) => each.code === code);
     if (differs && mayBePlanned && !notes.some((each) => each.code === code)) return [];
-    // An error leads the report. Drift may be its cause, but no apply can correct that while etcd rejects writes.
-    const isSituation = isError && (!differs || isIndependent);
-    return { code: code as NoteCode, hosts, ...inlineCommands(advice), isError, isSituation };
+    // While etcd rejects writes, the apply that would correct the drift cannot even take the lock.
+    return { code: code as NoteCode, hosts, ...inlineCommands(advice), isError, isSituation: differs && isIndependent };
   });
   // The plan's note on an unfinished upgrade knows neither the head nor a bad release, so it always gives way.
-  const others = notes.filter(
-    ({ code }) => code !== 'maintenance-pending' && !added.some((each) => each.code === code),
-  );
-  return [...added.toSorted((a, b) => Number(b.isError) - Number(a.isError)), ...others];
+  const others = notes.filter(({ code }) => code !== 'maintenance-pending');
+  return [...added, ...others.filter(({ code }) => !added.some((each) => each.code === code))];
 }

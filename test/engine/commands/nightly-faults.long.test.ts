@@ -306,8 +306,8 @@ describe('beside a stopped agent,', () => {
     expect(text).not.toContain('(mode: apply)');
   });
 
-  test('the apply comes first if DNS is down, because the agent may have its pod', async () => {
-    expect((await read(NO_DNS)).text).toMatch(/^Correct the drift on mini5.*\(mode: apply\).*dns-down/s);
+  test('the apply is still advised if DNS is down, because the agent may have its pod', async () => {
+    expect((await read(NO_DNS)).text).toMatch(/^Correct the drift on mini5(?=.*dns-down).*\(mode: apply\)/s);
   });
 });
 

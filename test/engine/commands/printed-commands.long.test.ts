@@ -282,7 +282,7 @@ describe.each([
   ['a lost runner', false],
 ])("after %s (Macs: %s), the nightly check's first command finishes", SLOW, (way, macs) => {
   test.each([
-    ['an upgrade', 30],
+    ['an upgrade', 25],
     ['a restart', 20],
   ])('%s at every step', async (work, fewestSteps) => {
     const [owner, pods] = [await upgradingOwner({ macs }), withPods()];

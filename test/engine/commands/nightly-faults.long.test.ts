@@ -182,6 +182,42 @@ const WORK: readonly [string, Arrange][] = [
 const REMARKS: readonly [string, Arrange][] = [
   ['unreachable', happen(powerOff, 'mini5')],
   ['node-pressure', () => onNodes(['mini5'], () => ({ pressures: ['DiskPressure'] }))],
+  [
+    'wrong-clock',
+    () => ({
+      distort: (observed) =>
+        [...observed.hosts.keys()].reduce(
+          (all, name) =>
+            withHost(all, name, () => ({
+              clockOffset: name === 'mini5' ? { min: DAY, max: DAY } : { min: 0, max: 0 },
+            })),
+          observed,
+        ),
+    }),
+  ],
+  [
+    'playbook-drops-guards',
+    async ({ merge, session }) =>
+      void (await merge(() =>
+        session.shell(
+          "mkdir host_vars; echo 'github_runner_cluster_compose_files: [docker-compose.yml]' >host_vars/mini5.yml",
+        ),
+      )),
+  ],
+  [
+    'leftover-volumes',
+    () => ({
+      ...onHost('mini5', { storage: { isSeparate: true, holder: 'agent' } }),
+      prepare() {
+        const leftovers = [{ source: 'server-data', names: ['pvc-1'], isDuplicate: false, command: 'move' }];
+        vi.mocked(hostsModule.createHosts).mockReturnValue({
+          ...hostsModule.createHosts(),
+          inspectStorage: async () => FAILED,
+          listLeftoverVolumes: async () => known(leftovers),
+        });
+      },
+    }),
+  ],
   ['no-token', () => onHost('mini5', { token: known(false) })],
   ['missing-services', () => onHost('mini2', { missingServices: { names: ['regrade'], command: 'start regrade' } })],
   ['leftover-keys', happen(withMachine, 'mini5', { demoted: true })],
@@ -253,6 +289,16 @@ test('so does settings-outdated', async () => {
 test.each(REMARKS)('the warning %s opens no issue', async (code, arrange) => {
   const both = await readBoth(arrange);
   expect(both, both.text).toMatchObject({ found: [`warning ${code}`], isGreen: true, hasIssue: false });
+});
+
+test('a job that runs in the cluster gets a warning from a status, and opens no issue', async () => {
+  const { on } = await upgradingOwner();
+  const [status, night] = [
+    await on.manual({ mode: 'status' }, { podOn: 'mini5' }),
+    await on.nightly({ podOn: 'mini5' }),
+  ];
+  expect(status.check.summary).toContain('runs-on-node');
+  expect([isGreen(status), isGreen(night), on.github.issues]).toEqual([true, true, []]);
 });
 
 test('the cases are those that the table of codes has', () => {

@@ -29,7 +29,7 @@ export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
   return record && request && isRecordOf(record, request) ? record : null;
 }
 
-/** Whether it is this node's turn in an unfinished restart or upgrade, whose next run lifts any cordon there. */
+/** Whether an unfinished restart or upgrade is at this node. The run that continues it lifts the node's cordon. */
 export function hasTurn(facts: Facts, { name }: HostFacts): boolean {
   const record = currentMaintenance(facts);
   return name === (record?.active?.host ?? record?.pending.find((each) => facts.host(each)?.current != null));
